@@ -129,7 +129,7 @@ settings:
 
 # -- (object) From the operator: `name` and `labels` of the ExposedAPI; `conflict`, the reason why the API gets no
 # route; `closed`, true if its rule responds with 503; `withoutCORS`, true if the rule gets no CORS policy;
-# `longerPaths`, the rules of other APIs that must precede its own; `ignoresRules`, true if an ignore-drift rule covers
-# the route's rules (no template reads it, but its change deploys the route); `metricsPort`, the `name` and `targetPort`
-# of the Service's port.
+# `longerPaths`, the rules of other APIs that must precede its own; `rewrite`, the mask of its rule; `ignoresRules`,
+# true if an ignore-drift rule covers the route's rules (no template reads it, but its change deploys the route);
+# `metricsPort`, the `name` and `targetPort` of the Service's port.
 operator: {}

@@ -24,7 +24,7 @@ var (
 	// methods are those that Istio accepts in a CORS policy.
 	methods = []any{
 		http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete,
-		http.MethodConnect, http.MethodOptions, http.MethodTrace,
+		http.MethodConnect, http.MethodOptions, http.MethodTrace, "*",
 	}
 )
 
@@ -72,7 +72,7 @@ func (c cors) fault() (field, reason string) {
 	case c.maxAge() < 0:
 		return preflightField + ".maxAge", "the value is not a number of seconds"
 	case !hasOnly(c.preflight["allowMethods"], func(item any) bool { return slices.Contains(methods, item) }):
-		return preflightField + ".allowMethods", "Istio accepts only HTTP methods in upper case, such as GET"
+		return preflightField + ".allowMethods", "Istio accepts only * and HTTP methods in upper case, such as GET"
 	case !hasOnly(c.preflight["allowHeaders"], func(item any) bool { return headerForm.MatchString(fmt.Sprint(item)) }):
 		return preflightField + ".allowHeaders", "the value is not a list of header names"
 	}

@@ -12,6 +12,9 @@ import (
 func TestPoliciesThatDoNotDoWhatTheySeemToAreReported(t *testing.T) {
 	const auth = "basicAuth: {username: {name: s, key: u}}"
 	origins := func(value string) string { return "CORS: {enabled: true, allowOrigins: " + value + "}" }
+	methods := func(value string) string {
+		return "CORS: {enabled: true, handlePreflightRequests: {allowMethods: " + value + "}}"
+	}
 	for spec, want := range map[string]string{
 		origins(`""`):                               "names no origin",
 		origins("[]"):                               "names no origin",
@@ -27,6 +30,8 @@ func TestPoliciesThatDoNotDoWhatTheySeemToAreReported(t *testing.T) {
 		origins("'http://[::1]:3000'"):              "",
 		"CORS: {enabled: true}":                     "",
 		"CORS: {enabled: false, allowOrigins: a b}": "",
+		methods("'*'"):                              "",
+		methods("get"):                              "allowMethods",
 		"apiType: openapi, " + auth:                 "spec.basicAuth",
 		"apiType: openmetrics, " + auth:             "",
 	} {

@@ -36,6 +36,17 @@ func (p Preview) Add(object *unstructured.Unstructured) {
 	}
 }
 
+// AddRendered records an object that the chart has rendered for an API. A route for "/" that a pause or an ignore-drift
+// rule leaves to the user is not replaced, because the user's edits can close that route.
+func (p Preview) AddRendered(api, object *unstructured.Unstructured) {
+	source := &Source{settings: p.settings[api.GetKind()]}
+	isLeftToUser := isPaused(api) || source.ignoreRuleOf(api) != ""
+	if isLeftToUser && oda.Read(api).Path == "/" && p.cluster.paths.HasRoute(keyOf(api)) {
+		return
+	}
+	p.Add(object)
+}
+
 // Values returns the chart value operator of an API that was added.
 func (p Preview) Values(ctx context.Context, api *unstructured.Unstructured) (map[string]any, error) {
 	source := &Source{cluster: p.cluster, settings: p.settings[api.GetKind()]}
@@ -48,15 +59,11 @@ func (p Preview) HasConflict(api *unstructured.Unstructured) bool {
 	return place.Conflict != nil
 }
 
-// RootWarnings returns a message for each API for "/" that the added objects close, and for each closed or internal API
-// whose spellings they let through "/".
+// RootWarnings returns a message for each API for "/" that the added objects close.
 func (p Preview) RootWarnings() map[oda.Key]string {
 	messages := map[oda.Key]string{}
-	for key, place := range p.cluster.paths.Unshielded() {
-		messages[key] = status.WhyUnshielded(place.Unshielded, place.Obstacle)
-	}
-	for key, shorter := range p.cluster.paths.Gaps() {
-		messages[key] = status.WhyReachable(shorter)
+	for key, obstacle := range p.cluster.paths.Obstacles() {
+		messages[key] = status.WhyUnmasked(obstacle)
 	}
 	return messages
 }

@@ -46,10 +46,13 @@ func (r run) Values(ctx context.Context) (map[string]any, error) {
 	if len(place.Longer) > 0 {
 		out["longerPaths"] = place.Longer
 	}
+	if place.Rewrite != nil {
+		out["rewrite"] = place.Rewrite
+	}
 	if r.ignoreRuleOf(r.cr) != "" {
 		out["ignoresRules"] = true // The rule's removal thus changes the inputs, and deploys the route again.
 	}
-	out["closed"] = r.settings.Closes(api) || place.Unshielded != ""
+	out["closed"] = r.settings.Closes(api) || place.Obstacle != nil
 	out["withoutCORS"] = corsPolicyOf(r.cr, r.settings) == nil
 	return out, r.withoutAliases(ctx, api, out)
 }

@@ -134,9 +134,9 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 	in := status.Input{
 		API: api, Settings: s.settings.Settings, Conditions: objects.Conditions(),
 		Route: objects.UID(virtualServiceKind, api.Name), Monitor: objects.UID(serviceMonitorKind, api.Name),
-		Conflict: place.Conflict, Unshielded: place.Unshielded, Unenforced: unenforced(cr, api, s.settings),
+		Conflict: place.Conflict, Obstacle: place.Obstacle, Unenforced: unenforced(cr, api, s.settings),
 		AnnotatedFor: s.annotatedFor(api), BasicAuth: basicAuthOf(cr), Shorter: place.Shorter, Now: time.Now(),
-		Obstacle: place.Obstacle,
+		Barrier: s.cluster.paths.BarrierOf(api.Key),
 	}
 	if isPaused(cr) {
 		in.HeldBack = !s.cluster.paths.IsDeployed(api.Key, corsPolicyOf(cr, s.settings))
@@ -165,9 +165,6 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 	}
 	if in.Route != "" {
 		in.Entrypoint, err = s.cluster.entrypoint(ctx, s.gatewayOf(api), s.settings.PublicHostname != "", objects)
-		if proxies := in.Entrypoint.ProxyNamespace(); proxies != "" {
-			s.cluster.paths.SetProxies(s.gatewayOf(api), proxies)
-		}
 		// The rivals are read last, so that a later change of a VirtualService finds the cached entrypoint.
 		in.Rivals = s.cluster.paths.Rivals(api.Key)
 		for i, rival := range in.Rivals {

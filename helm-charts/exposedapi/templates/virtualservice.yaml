@@ -26,6 +26,10 @@ spec:
       corsPolicy:
         {{- . | nindent 8 }}
       {{- end }}
+      {{- with .Values.operator.rewrite }}
+      rewrite:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
       route:
         - destination:
             host: {{ .Values.implementation | toJson }}

@@ -22,8 +22,6 @@ type api struct {
 	isClosed, isInternal bool
 	// hidden is the route that a closed or internal API would have if it were open.
 	hidden oda.Route
-	// wasGranted: see claim.
-	wasGranted bool
 	// shorter is [Place.Shorter].
 	shorter *Shorter
 }

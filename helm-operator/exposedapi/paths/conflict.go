@@ -20,10 +20,6 @@ type Conflict struct {
 	Equal bool
 	// IsFull is true if the route of Winner, which may be the API itself, cannot hold the rules below its path.
 	IsFull bool
-	// Private, unless it is empty, is a path whose shield in the route of Winner could not leave out the API.
-	Private string
-	// Cause says why that shield could not.
-	Cause string
 }
 
 // String explains the conflict to users.
@@ -31,19 +27,11 @@ func (c Conflict) String() string {
 	if c.IsFull {
 		return c.explainLimit()
 	}
-	if c.Private != "" {
-		return c.explainShield()
-	}
 	what := "overlaps with"
 	if c.Equal {
 		what = "is"
 	}
 	return fmt.Sprintf("the path %s %s of %s, which came first, on gateway %s, host %s", what, c.Path, c.Winner, c.Gateway, c.Host)
-}
-
-func (c Conflict) explainShield() string {
-	return fmt.Sprintf("the route for / of %s refuses the closed or internal path %s, and could not leave out this "+
-		"API, because with this API %s", c.Winner, c.Private, c.Cause)
 }
 
 // claim is a request for some paths of a gateway.
@@ -68,10 +56,6 @@ type claim struct {
 	// isDeployed is true if the API's VirtualService has the path, and size is the size of that rule in bytes.
 	isDeployed bool
 	size       int
-	// isRefusing is true if the deployed rule of the API is a refusal.
-	isRefusing bool
-	// wasGranted is true if the last decision gave the API this route.
-	wasGranted bool
 	// isTwin is true if a claim that was granted earlier has the same path and hosts.
 	isTwin bool
 }

@@ -28,7 +28,7 @@ func (s virtualService) asOuter() outerRoute { return outerRoute{s.route(), s.ow
 type Corrections struct {
 	// RefreshCopies replaces the copies with those that a deployment would render. Only this correction opens a path.
 	RefreshCopies bool
-	// Restrict keeps all requests from closed and internal APIs, and keeps the shields of "/" from hiding other routes.
+	// Restrict keeps all requests from closed and internal APIs, and keeps the refusals of "/" from hiding other routes.
 	Restrict bool
 	// Forbids, unless it is nil, reports whether the rules that lead to a Service must go.
 	Forbids func(service string) bool
@@ -63,7 +63,9 @@ func (d *Directory) Correct(owner oda.Key, vs *unstructured.Unstructured, c Corr
 		rules = permitted(rules, c.Forbids)
 	}
 	if restricts && len(rules) > 0 {
-		rules = d.restrict(rules, outer)
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		rules, _ = d.restrict(rules, outer)
 	}
 	corrected := encode(rules)
 	return corrected, !reflect.DeepEqual(corrected, encode(deployed))
@@ -90,19 +92,17 @@ func permitted(rules []rule, forbids func(service string) bool) []rule {
 	return slices.DeleteFunc(rules, func(r rule) bool { return slices.ContainsFunc(r.services, forbids) })
 }
 
-// withPresentCopies returns the rules of a route with [Place.Longer] in place of its copies.
+// withPresentCopies returns the rules of a route with [Place.Longer] and [Place.Rewrite] in place of its copies and
+// its mask.
 func (d *Directory) withPresentCopies(rules []rule, outer outerRoute) []rule {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	longer, unshielded := d.longer(outer)
-	if unshielded != "" {
-		return rules // The route needs its shields until [Directory.restrict] closes it.
+	rules = append(d.longer(outer), slices.DeleteFunc(rules, func(r rule) bool { return r.isCopyIn(outer.Route) })...)
+	for i, r := range rules {
+		rules[i] = r.unmasked()
 	}
-	rules = append(longer, slices.DeleteFunc(rules, func(r rule) bool { return r.isCopyIn(outer.Route) })...)
-	for i := range rules {
-		rules[i].spellings = nil
-	}
-	return d.withSpellings(rules, outer, nil)
+	rules, _ = d.withMasks(d.withSpellings(rules, outer, nil), outer)
+	return rules
 }
 
 // isCopyIn reports whether a rule in the VirtualService of a route sends a longer path to a Service or refuses that
@@ -115,5 +115,5 @@ func (r rule) isCopyIn(of oda.Route) bool {
 // hasOutdatedCopy reports whether a VirtualService has a copy that the place of its API no longer has.
 func (s virtualService) hasOutdatedCopy(place Place) bool {
 	wanted := readRules(place.Longer)
-	return slices.ContainsFunc(s.copies, func(deployed rule) bool { return !contains(wanted, deployed) })
+	return slices.ContainsFunc(s.rules, func(r rule) bool { return r.isCopyIn(s.route()) && !contains(wanted, r) })
 }

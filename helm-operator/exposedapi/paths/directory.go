@@ -31,8 +31,6 @@ type Directory struct {
 	routes map[types.NamespacedName]virtualService // VirtualServices
 	// uncontrolled are the operator's VirtualServices without a controller. Their owner depends on the APIs that exist.
 	uncontrolled map[types.NamespacedName]*unstructured.Unstructured
-	// proxies has the namespace of each gateway's pods, if it is known.
-	proxies map[string]string
 	// decided is true after the first call of Place. Before that, the directory is being filled.
 	decided bool
 	// nested is the cache of [Directory.nestedIn]. It is nil after a change.
@@ -46,11 +44,10 @@ type Place struct {
 	// Longer are the rules of longer paths, as JSON, that the VirtualService must contain before its own. The longest path
 	// comes first.
 	Longer []any
-	// Unshielded is the path of a closed or internal API that the route for "/" cannot refuse without hiding other
-	// routes. Unless it is empty, the route must be closed.
-	Unshielded string
-	// Obstacle explains to users why the path Unshielded cannot be refused.
-	Obstacle string
+	// Rewrite is the field of that name, as JSON, for the API's own rule. It is nil unless the rule needs a mask.
+	Rewrite any
+	// Obstacle is nil unless the route for "/" must be closed.
+	Obstacle *Obstacle
 	// Shorter is nil unless the API is closed or internal, and a shorter route leads to its Service and port.
 	Shorter *Shorter
 }
@@ -59,7 +56,7 @@ type Place struct {
 func NewDirectory(changed func([]oda.Key)) *Directory {
 	return &Directory{
 		changed: changed, apis: map[oda.Key]*api{}, routes: map[types.NamespacedName]virtualService{},
-		uncontrolled: map[types.NamespacedName]*unstructured.Unstructured{}, proxies: map[string]string{},
+		uncontrolled: map[types.NamespacedName]*unstructured.Unstructured{},
 	}
 }
 
@@ -84,7 +81,6 @@ func (d *Directory) record(a oda.API, s oda.Settings, accept func(before *api) b
 		same := reflect.DeepEqual(before.route, now.route)
 		now.routed = before.routed && same
 		now.trusted = before.trusted && same
-		now.wasGranted = before.wasGranted && same
 		now.shorter = before.shorter
 		d.apis[a.Key] = now
 		if now.route.Gateway != "" {
@@ -229,8 +225,7 @@ func (d *Directory) decide(concerns func(gateway string) bool) []oda.Key {
 		}
 		claims[a.route.Gateway] = append(claims[a.route.Gateway], claim{
 			Key: key, Route: a.route, created: created, routed: a.routed, target: target(a.Implementation, a.Port),
-			isClosed: a.isClosed, isDeployed: now.holds(a.route), size: now.size, wasGranted: a.wasGranted,
-			isRefusing: now.rule.isRefusal,
+			isClosed: a.isClosed, isDeployed: now.holds(a.route), size: now.size,
 		})
 		all = append(all, a)
 	}
@@ -248,8 +243,8 @@ func (d *Directory) decide(concerns func(gateway string) bool) []oda.Key {
 		}
 	}
 	lost := map[oda.Key]Conflict{}
-	for gateway, ofGateway := range claims {
-		maps.Copy(lost, d.resolveBelowRoots(gateway, ofGateway))
+	for _, ofGateway := range claims {
+		maps.Copy(lost, resolve(ofGateway))
 	}
 	return append(d.assign(all, lost), d.findShorterRoutes(concerns)...)
 }
@@ -290,7 +285,6 @@ func (d *Directory) assign(all []*api, lost map[oda.Key]Conflict) []oda.Key {
 			a.place.Conflict = &conflict
 		}
 		a.trusted = a.place.Conflict == nil
-		a.wasGranted = a.trusted
 		a.routed = a.routed && a.trusted
 	}
 	d.nested = nil // The rules depend on the conflicts.

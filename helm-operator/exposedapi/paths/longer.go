@@ -3,6 +3,7 @@ package paths
 import (
 	"cmp"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -103,21 +104,22 @@ type copied struct {
 // placeOf returns the place of an API that gets its path. The caller holds the lock.
 func (d *Directory) placeOf(a *api) Place {
 	outer := outerRoute{a.route, a.Key, a.destination()}
-	rules, unshielded := d.longer(outer)
-	if unshielded != "" {
-		return Place{Unshielded: unshielded, Obstacle: d.obstacleTo(outer, unshielded)}
-	}
 	own := readRule(map[string]any{"match": matchFields(a.route.Matches)})
 	own.target = outer.target
-	all := encode(d.withSpellings(append(rules, own), outer, nil))
-	return Place{Longer: append([]any(nil), all[:len(all)-1]...)} // The chart renders the API's own rule.
+	rules, obstacle := d.withMasks(d.withSpellings(append(d.longer(outer), own), outer, nil), outer)
+	if obstacle != nil {
+		return Place{Obstacle: obstacle}
+	}
+	all := encode(rules)
+	longer := append([]any(nil), all[:len(all)-1]...) // The chart renders the API's own rule.
+	return Place{Longer: longer, Rewrite: rules[len(rules)-1].fields["rewrite"]}
 }
 
 // longer returns the rules of longer paths that must precede the rule of a route, because Istio uses the first match.
-// It also returns [Place.Unshielded]. The caller holds the lock.
-func (d *Directory) longer(outer outerRoute) (rules []rule, unshielded string) {
+// The caller holds the lock.
+func (d *Directory) longer(outer outerRoute) (rules []rule) {
 	if outer.Gateway == "" {
-		return nil, ""
+		return nil
 	}
 	var copies, shields []copied
 	for _, n := range below(outer.Path, d.nestedIn(outer.scope(""))) {
@@ -129,15 +131,6 @@ func (d *Directory) longer(outer outerRoute) (rules []rule, unshielded string) {
 	}
 	slices.SortFunc(copies, inRuleOrder)
 	shields = slices.DeleteFunc(shields, func(c copied) bool { return !exposes(outer, copies, c.nested) })
-	if outer.Path == "/" {
-		for i := range shields {
-			sparing, isPossible := d.sparingOthers(outer.Route, shields[i].nested)
-			if !isPossible {
-				return nil, shields[i].route.Path
-			}
-			shields[i].rule = sparing
-		}
-	}
 	copies = append(copies, shields...)
 	slices.SortStableFunc(copies, inRuleOrder)
 	// Of two APIs that share a path, only the older rule is copied, because Istio never reaches the other rule.
@@ -147,7 +140,7 @@ func (d *Directory) longer(outer outerRoute) (rules []rule, unshielded string) {
 	for _, c := range copies {
 		rules = append(rules, c.limitedRule())
 	}
-	return rules, ""
+	return rules
 }
 
 // inRuleOrder puts a longer path before its prefixes, and one host before all hosts.
@@ -195,4 +188,9 @@ func (c copied) limitedRule() rule {
 		return c.rule
 	}
 	return c.rule.with("match", c.rule.matchesWith(map[string]any{"authority": authorityMatch(c.host)}))
+}
+
+// authorityMatch returns a match for the authority of the requests for a host, which may be a wildcard.
+func authorityMatch(host string) map[string]any {
+	return map[string]any{"regex": "(?i)" + strings.Replace(regexp.QuoteMeta(host), `\*`, ".*", 1) + "(:[0-9]+)?"}
 }

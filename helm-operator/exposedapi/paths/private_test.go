@@ -73,8 +73,10 @@ func (s *site) reconcile(a oda.API) {
 		rules = s.restricted(deployed)
 	case s.paused[a.Key] || place.Conflict != nil || exposure != oda.Routed:
 		rules = nil
-	case s.settings.Closes(a) || place.Unshielded != "":
+	case s.settings.Closes(a) || place.Obstacle != nil:
 		rules[len(rules)-1] = respond(matchFields(s.settings.Matches(a.Path)), 503).fields
+	case place.Rewrite != nil:
+		rules[len(rules)-1].(map[string]any)["rewrite"] = place.Rewrite
 	}
 	if len(rules) == 0 {
 		delete(s.routes, a.Key)
@@ -106,7 +108,10 @@ func rulesIn(vs *unstructured.Unstructured) []any {
 	return rules
 }
 
-// answer returns "namespace/Service", the status of a direct response, or "" for a request that no rule matches.
+// masked is the answer for a request that reaches a Service with [MaskedPath].
+const masked = "masked"
+
+// answer returns "namespace/Service", [masked], the status of a direct response, or "" if no rule matches.
 func (s *site) answer(path string) string { return s.answerAt("api.example.com", path) }
 
 // answerAt plays a Gateway for the request's host, which merges all routes that cover the host.
@@ -125,9 +130,14 @@ func (s *site) answerAt(host, path string) string {
 			if r.isRefusal {
 				answer = fmt.Sprint(r.status)
 			}
+			if rewritten(r, path) == MaskedPath {
+				answer = masked
+			}
 			if r.path() == "/" {
 				catchAll = cmp.Or(catchAll, answer)
-			} else if slices.ContainsFunc(r.matches, func(m match) bool { return gets(m.fields, host, path) }) {
+				break // Istio ignores the further rules.
+			}
+			if slices.ContainsFunc(r.matches, func(m match) bool { return gets(m.fields, host, path) }) {
 				return answer
 			}
 		}
@@ -137,15 +147,30 @@ func (s *site) answerAt(host, path string) string {
 
 var compiled = map[string]*regexp.Regexp{}
 
+func compile(regex string) *regexp.Regexp {
+	if compiled[regex] == nil {
+		compiled[regex] = regexp.MustCompile(regex)
+	}
+	return compiled[regex]
+}
+
+// rewritten returns the path of a request, without its query, after the uriRegexRewrite of a rule.
+func rewritten(r rule, path string) string {
+	path, _, _ = strings.Cut(path, "?")
+	rewrite, found, _ := unstructured.NestedStringMap(r.fields, "rewrite", "uriRegexRewrite")
+	if !found {
+		return path
+	}
+	return compile(rewrite["match"]).ReplaceAllLiteralString(path, rewrite["rewrite"])
+}
+
+// gets reports whether a match gets a GET request without special headers.
 func gets(fields map[string]any, host, path string) bool {
 	has := func(text string, field ...string) bool {
 		regex, found, _ := unstructured.NestedString(fields, append(field, "regex")...)
-		if compiled[regex] == nil {
-			compiled[regex] = regexp.MustCompile("^(?:" + regex + ")$")
-		}
-		return found && compiled[regex].MatchString(text)
+		return found && compile("^(?:"+regex+")$").MatchString(text)
 	}
-	isLeftOut := has(path, "withoutHeaders", ":path") || has(host, "withoutHeaders", ":authority")
+	isLeftOut := fields["method"] != nil || fields["headers"] != nil
 	hasHost := fields["authority"] == nil || has(host, "authority")
 	path, _, _ = strings.Cut(path, "?")
 	uri := readTextMatch(fields, "uri")

@@ -9,11 +9,12 @@ import (
 )
 
 // restrict changes the rules of an API's VirtualService so that no request reaches another closed or internal API. It
-// also keeps the shields of "/" from hiding other routes, and makes no other change.
-func (d *Directory) restrict(rules []rule, deployed outerRoute) []rule {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	wanted, _ := d.longer(deployed)
+// also keeps the refusals of "/" from hiding other routes, and makes no other change. The caller holds the lock.
+func (d *Directory) restrict(rules []rule, deployed outerRoute) ([]rule, *Obstacle) {
+	if deployed.Path == "/" {
+		migrateShields(rules)
+	}
+	wanted := d.longer(deployed)
 	rules = slices.DeleteFunc(rules, func(r rule) bool {
 		return r.isCopyIn(deployed.Route) && !leadsAlike(wanted, r) && d.leadsToPrivateAPI(deployed.owner.Namespace, r)
 	})
@@ -23,11 +24,8 @@ func (d *Directory) restrict(rules []rule, deployed outerRoute) []rule {
 		}
 	}
 	rules = d.withShields(rules, deployed, wanted)
-	if deployed.Path == "/" {
-		rules = d.withPresentExceptions(rules, deployed)
-	}
 	missing := slices.DeleteFunc(wanted, func(r rule) bool { return r.isRefusal || leadsAlike(rules, r) })
-	return d.withSpellings(rules, deployed, missing)
+	return d.withMasks(d.withSpellings(rules, deployed, missing), deployed)
 }
 
 // withShields adds the shields that a route needs because its deployed copies differ from the wanted ones. The caller
@@ -48,29 +46,6 @@ func (d *Directory) withShields(rules []rule, deployed outerRoute, wanted []rule
 		}
 	}
 	return rules
-}
-
-// withPresentExceptions lets each shield of "/" leave out the present routes, also a shield that has outlived its API.
-// If one shield cannot, the route is closed instead. The caller holds the lock.
-func (d *Directory) withPresentExceptions(rules []rule, root outerRoute) []rule {
-	var updated, others []rule
-	mustClose := false
-	for _, r := range rules {
-		shield, isShield := readShield(r)
-		if !isShield {
-			updated = append(updated, r)
-			others = append(others, r)
-			continue
-		}
-		sparing, isPossible := d.sparingOthers(root.Route, shield)
-		updated = append(updated, sparing)
-		mustClose = mustClose || !isPossible
-	}
-	if !mustClose {
-		return updated
-	}
-	closeOwnRules(others, root)
-	return others
 }
 
 // closeOwnRules lets the last rule, and each other rule for the same path, respond with 503.

@@ -128,7 +128,7 @@ func (d *Directory) IsDeployed(key oda.Key, corsPolicy map[string]any) bool {
 	if a == nil || own.hasOutdatedCopy(a.place) {
 		return false
 	}
-	if a.place.Unshielded != "" {
+	if a.place.Obstacle != nil {
 		corsPolicy = nil // A closed rule has none.
 	}
 	deployed, _ := own.rule.fields["corsPolicy"].(map[string]any)
@@ -140,6 +140,13 @@ func (d *Directory) Refuses(key oda.Key) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.virtualServiceOf(key).rule.isRefusal
+}
+
+// HasRoute reports whether the directory has a VirtualService of an API.
+func (d *Directory) HasRoute(key oda.Key) bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return len(d.virtualServiceOf(key).rules) > 0
 }
 
 // inIstioOrder sorts VirtualServices as Istio does: by age, then by name, then by namespace.

@@ -13,7 +13,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/oda"
 )
 
-// rule is one of Istio's HTTP rules. Only this file reads the JSON of rules. A field of a wrong type counts as absent.
+// rule is one of Istio's HTTP rules. A field of a wrong type counts as absent.
 type rule struct {
 	// fields are the whole rule, with the fields that this package does not know. They never change.
 	fields map[string]any
@@ -33,8 +33,8 @@ type rule struct {
 type match struct {
 	fields         map[string]any
 	uri, authority textMatch
-	// except and exceptHosts have the paths and authorities that the match leaves out. The zero value leaves out none.
-	except, exceptHosts textMatch
+	// hasEmptyPrefix is true for the prefix "", which matches all paths as a missing uri does.
+	hasEmptyPrefix bool
 
 	ignoreCase bool
 	port       int64
@@ -42,8 +42,6 @@ type match struct {
 	gateways []string
 	// conditional is true if the match also depends on headers, the method, the query, the proxy or a delegate.
 	conditional bool
-	// headers are the match's headers if nothing else makes it conditional.
-	headers map[string]any
 	// isNarrowed is true if the match has any condition beside its path and its gateways.
 	isNarrowed bool
 	// spellingsOf is the private path whose spellings the match's rule refuses. It is empty for any other rule.
@@ -95,7 +93,6 @@ func readRule(fields map[string]any) rule {
 		m := readMatch(item)
 		if fields["delegate"] != nil {
 			m.conditional = true
-			m.headers = nil
 		}
 		r.matches = append(r.matches, m)
 	}
@@ -122,31 +119,21 @@ func readRule(fields map[string]any) rule {
 
 func readMatch(item any) match {
 	fields, _ := item.(map[string]any)
-	without, _ := fields["withoutHeaders"].(map[string]any)
-	m := match{
-		fields: fields, uri: readTextMatch(fields, "uri"), authority: readTextMatch(fields, "authority"),
-		except: readTextMatch(without, pathHeader), exceptHosts: readTextMatch(without, authorityHeader),
-	}
+	m := match{fields: fields, uri: readTextMatch(fields, "uri"), authority: readTextMatch(fields, "authority")}
+	prefix, hasPrefix, _ := unstructured.NestedString(fields, "uri", "prefix")
+	m.hasEmptyPrefix = hasPrefix && prefix == ""
 	m.ignoreCase, _, _ = unstructured.NestedBool(fields, "ignoreUriCase")
 	m.port, _, _ = unstructured.NestedInt64(fields, "port")
 	m.gateways, _, _ = unstructured.NestedStringSlice(fields, "gateways")
 	for name := range fields {
 		switch name {
 		case "uri", "name", "gateways", "ignoreUriCase", "statPrefix":
-		case "authority", "port", "withoutHeaders", "headers":
+		case "authority", "port":
 			m.isNarrowed = true
 		default:
 			m.isNarrowed = true
 			m.conditional = true
 		}
-	}
-	for name := range without {
-		isURL := name == pathHeader || name == authorityHeader
-		m.conditional = m.conditional || !isURL || readTextMatch(without, name) == textMatch{}
-	}
-	if headers, found := fields["headers"]; found && !m.conditional {
-		m.headers, _ = headers.(map[string]any)
-		m.conditional = true
 	}
 	return m
 }
@@ -194,18 +181,12 @@ func (r rule) matchesWith(conditions map[string]any) (items []any) {
 	return items
 }
 
-// matchesWithout returns the matches of a rule as JSON, each with further entries in withoutHeaders.
-func (r rule) matchesWithout(headers map[string]any) (items []any) {
-	for _, m := range r.matches {
-		own, _ := m.fields["withoutHeaders"].(map[string]any)
-		without := maps.Clone(headers)
-		maps.Copy(without, own)
-		fields := map[string]any{}
-		maps.Copy(fields, m.fields)
-		fields["withoutHeaders"] = without
-		items = append(items, fields)
-	}
-	return items
+// rewrite returns a copy of the rule's field of that name. The result is never nil.
+func (r rule) rewrite() map[string]any {
+	fields := map[string]any{}
+	own, _ := r.fields["rewrite"].(map[string]any)
+	maps.Copy(fields, own)
+	return fields
 }
 
 // respond returns a rule that answers its requests with a status.

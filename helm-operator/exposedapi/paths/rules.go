@@ -39,7 +39,6 @@ type matcher struct {
 	// isOfAPI is true in the VirtualService of an API. APIs may divide a path among themselves.
 	isOfAPI bool
 	action  action
-	reach   reach
 }
 
 // matchersOf returns the matches of the rules of a VirtualService, in order.
@@ -52,7 +51,7 @@ func matchersOf(rules []rule, namespace string) (out []matcher) {
 			for i, gateway := range m.gateways {
 				m.gateways[i] = oda.QualifiedGateway(gateway, namespace)
 			}
-			out = append(out, matcher{match: m, action: does, reach: reachOf(m)})
+			out = append(out, matcher{match: m, action: does})
 		}
 	}
 	return out
@@ -65,14 +64,6 @@ func (t textMatch) matches(text string, ignoreCase bool, budget *Budget) (isMatc
 		return budget.match(t.regex, text)
 	}
 	return t.matchesLiterally(text, ignoreCase), true
-}
-
-// leavesOut is like matches for an exception, whose zero value matches no text.
-func (t textMatch) leavesOut(text string, budget *Budget) (isLeftOut, isKnown bool) {
-	if t == (textMatch{}) {
-		return false, true
-	}
-	return t.matches(text, false, budget)
 }
 
 func (t textMatch) matchesLiterally(text string, ignoreCase bool) bool {
@@ -88,7 +79,7 @@ func (t textMatch) matchesLiterally(text string, ignoreCase bool) bool {
 // mayMatchPath is a cheap test that never misses a match of the path or of all paths below it.
 func (m matcher) mayMatchPath(path string) bool {
 	if m.spellingsOf != "" {
-		return maySpell(oda.Match{Path: path}, m.spellingsOf)
+		return maySpell(oda.Match{Exact: true, Path: path}, m.spellingsOf)
 	}
 	return m.uri.regex != "" ||
 		m.uri.matchesLiterally(path, m.ignoreCase) || m.uri.matchesLiterally(child(path), m.ignoreCase)
@@ -99,22 +90,17 @@ func (m matcher) appliesTo(r Request) bool {
 	return isForPort && (len(m.gateways) == 0 || slices.Contains(m.gateways, r.Gateway))
 }
 
+// isCatchAll reports whether Istio puts a match last, unless the match is conditional.
 func (m match) isCatchAll() bool {
-	hasAllPaths := m.uri == textMatch{} || m.uri.prefix == "/" || m.uri.regex == ".*"
-	hasNoException := m.except == textMatch{} && m.exceptHosts == textMatch{}
-	return hasAllPaths && hasNoException && m.authority == textMatch{}
+	hasNoPath := m.uri == textMatch{} && !m.hasEmptyPrefix
+	hasAllPaths := hasNoPath || m.uri.prefix == "/" || m.uri.regex == ".*"
+	return hasAllPaths && m.authority == textMatch{}
 }
 
 // evaluate reports whether the match gets a request for certain, or else whether it gets some requests of the API.
 func (m matcher) evaluate(r Request, budget *Budget) (isCertain, isPossible bool) {
 	if !m.mayMatchPath(r.Path) {
 		return false, false
-	}
-	if isLeftOut, isKnown := m.except.leavesOut(r.Path, budget); isLeftOut || !isKnown {
-		return false, !isKnown
-	}
-	if isLeftOut, isKnown := m.exceptHosts.leavesOut(r.Authority, budget); isLeftOut || !isKnown {
-		return false, !isKnown
 	}
 	hasHost, isHostKnown := m.authority.matches(r.Authority, false, budget)
 	if isHostKnown && !hasHost {

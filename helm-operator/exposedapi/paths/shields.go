@@ -3,6 +3,8 @@
 package paths
 
 import (
+	"maps"
+	"net/http"
 	"slices"
 	"strings"
 
@@ -11,7 +13,7 @@ import (
 
 // An internal API has no route, and a closed API may have none. But a shorter route to the same Service and port would
 // publish the path of such an API. That route therefore gets a shield, which is a rule that refuses the path. A shield
-// claims nothing: it takes no request from another route.
+// claims nothing. In the route for "/", a mask replaces a shield that could take requests from another route.
 
 // exposes reports whether a VirtualService would send the requests for a shield's path to the shield's target.
 // copies are in the order of the rules.
@@ -38,22 +40,30 @@ func takes(matches []oda.Match, path string) bool {
 	})
 }
 
-// readShield returns a deployed shield without its exceptions. It returns false for any other kind of rule.
-func readShield(r rule) (nested, bool) {
-	route := oda.Route{Path: r.path()}
-	for _, m := range r.matches {
-		if m.fields["authority"] != nil {
-			continue
+// isShield reports whether a deployed rule has the form of a shield.
+func (r rule) isShield() bool {
+	hasStatus := r.status == http.StatusNotFound || r.status == http.StatusServiceUnavailable
+	isOther := func(m match) bool { return len(m.fields) != 1 || !strings.HasPrefix(m.literal().Path, r.path()) }
+	hasPrefix := r.matches[len(r.matches)-1].uri.prefix != ""
+	return hasStatus && len(r.path()) > 1 && hasPrefix && !slices.ContainsFunc(r.matches, isOther)
+}
+
+// migrateShields reads the shields that 0.8.0 and earlier versions have stored in the route for "/". Those shields left
+// out other routes with withoutHeaders, and repeated their matches for single hosts. Nothing updates such exceptions.
+func migrateShields(rules []rule) {
+	for i, r := range rules {
+		var plain []any
+		for _, m := range r.matches {
+			if m.fields["authority"] == nil {
+				fields := maps.Clone(m.fields)
+				delete(fields, "withoutHeaders")
+				plain = append(plain, fields)
+			}
 		}
-		_, hasExceptions := m.fields["withoutHeaders"]
-		isPlain := len(m.fields) == 1 || (len(m.fields) == 2 && hasExceptions)
-		if !isPlain || m.uri.exact+m.uri.prefix == "" {
-			return nested{}, false
+		if migrated := r.with("match", plain); migrated.isShield() {
+			rules[i] = migrated
 		}
-		route.Matches = append(route.Matches, m.literal())
 	}
-	isShield := r.isRefusal && len(route.Matches) > 0 && route.Path != "/"
-	return nested{route: route, rule: respond(matchFields(route.Matches), r.status)}, isShield
 }
 
 // readCopies returns the deployed rules that precede the rule of a route.
@@ -64,12 +74,11 @@ func readCopies(rules []rule, of oda.Route) []copied {
 			continue
 		}
 		c := copied{route: oda.Route{Path: r.path()}, target: r.target}
-		_, isShield := readShield(r)
 		for _, m := range r.matches {
 			if m.uri.exact+m.uri.prefix != "" {
 				c.route.Matches = append(c.route.Matches, m.literal())
 			}
-			if !isShield && !m.takesAll() {
+			if !m.takesAll() {
 				c.host = "some" // Like a copy for one host, a rule with any condition leaves requests to later rules.
 			}
 		}

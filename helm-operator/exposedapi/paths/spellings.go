@@ -14,7 +14,8 @@ import (
 // Istio compares paths literally, but many servers ignore letter case, repeated and final slashes and parameters after
 // ";", or decode "%2F". So each rule that leads to the Service and port of a closed or internal API, above that API's
 // path, gets a refusal of these spellings. The refusal directly precedes its rule and matches only requests of that
-// rule, so it takes no request from another route. Only the rule for "/" needs exceptions, because Istio moves it.
+// rule, so it takes no request from another route. Only the rule for "/" is different, because Istio moves it. See
+// shared.go.
 
 const (
 	// spellingsName is the name of a refusal, without the private path at its end.
@@ -41,15 +42,25 @@ func canonical(path string) string {
 	return slashes.ReplaceAllString(parameters.ReplaceAllString(path, ""), "/")
 }
 
+// spelledRest returns what follows a prefix in the canonical form of a private path, without a final slash. It returns
+// "" unless the prefix is above the path.
+func spelledRest(prefix, private string) string {
+	rest, isAbove := strings.CutPrefix(strings.TrimSuffix(canonical(private), "/"), canonical(prefix))
+	if !isAbove {
+		return ""
+	}
+	return rest
+}
+
 // spellingsBelow returns a regular expression for the spellings of a private path that begin with a prefix. It returns
 // "" unless the prefix is above the path.
 func spellingsBelow(prefix, private string) string {
 	start := regexp.QuoteMeta(prefix) + "(?i)"
-	rest, isAbove := strings.CutPrefix(strings.TrimSuffix(canonical(private), "/"), canonical(prefix))
+	rest := spelledRest(prefix, private)
 	switch {
 	case prefix+"/" == private && !strings.HasSuffix(prefix, "/"):
 		return start + slashPattern + ".*" // The prefix itself is the path of an open API.
-	case !isAbove || rest == "":
+	case rest == "":
 		return ""
 	case strings.HasSuffix(canonical(prefix), "/"):
 		start += slashPattern + "*"
@@ -93,7 +104,7 @@ func (d *Directory) withSpellings(rules []rule, outer outerRoute, missing []rule
 			if !deployed[path] && (room <= 0 || hidesAny(missing, r, path)) {
 				continue
 			}
-			refusal, fits := d.refusalOfSpellings(r, outer, path, statuses[path])
+			refusal, fits := r.refusalOfSpellings(path, statuses[path])
 			if !fits {
 				continue
 			}
@@ -133,10 +144,9 @@ func hidesAny(missing []rule, r rule, private string) bool {
 }
 
 // refusalOfSpellings returns the rule that refuses those spellings of a private path that a rule would get. It returns
-// false if the rule is not above the path, or if the refusal does not fit. The caller holds the lock.
-func (d *Directory) refusalOfSpellings(r rule, outer outerRoute, private string, status int64) (rule, bool) {
+// false if the rule is not above the path, or if the refusal does not fit.
+func (r rule) refusalOfSpellings(private string, status int64) (rule, bool) {
 	var matches []any
-	isMoved := false
 	for _, m := range r.matches {
 		regex := m.spellingsPattern(private)
 		if regex == "" || len(regex) > maxRegex {
@@ -146,19 +156,8 @@ func (d *Directory) refusalOfSpellings(r rule, outer outerRoute, private string,
 		maps.Copy(fields, m.fields)
 		fields["uri"] = map[string]any{"regex": regex}
 		matches = append(matches, fields)
-		isMoved = isMoved || (m.isCatchAll() && !m.conditional)
 	}
-	if len(matches) == 0 {
-		return rule{}, false
-	}
-	refusal := respond(matches, status).with("name", spellingsName+private)
-	if !isMoved {
-		return refusal, true
-	}
-	if len(outer.Hosts) == 0 { // A user has edited the VirtualService.
-		return rule{}, false
-	}
-	return withExceptions(refusal, outer.Hosts[0], d.exceptionsOf(outer, private))
+	return respond(matches, status).with("name", spellingsName+private), len(matches) > 0
 }
 
 // spellingsPattern returns a regular expression for the spellings of a private path that a match gets, or "".
@@ -176,7 +175,7 @@ func (m match) spellingsPattern(private string) string {
 
 func (r rule) patternBytes() (size int) {
 	for _, m := range r.matches {
-		size += len(m.uri.regex) + len(m.authority.regex) + len(m.except.regex) + len(m.exceptHosts.regex)
+		size += len(m.uri.regex) + len(m.authority.regex)
 	}
 	return size
 }

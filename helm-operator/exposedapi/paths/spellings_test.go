@@ -71,7 +71,7 @@ func TestEachRuleAboveAPrivatePathRefusesItsSpellings(t *testing.T) {
 		},
 		"another case of another namespace": {
 			[]oda.API{openAPI("a", "root", "/", "one"), internalAPI("/shop/admin"), openAPI("b", "up", "/Shop", "two")},
-			answers{"/Shop/admin": "b/two", "/Shop/admin?a": "b/two", "/SHOP/admin": "404"},
+			answers{"/Shop/admin": "b/two", "/Shop/admin?a": "b/two", "/SHOP/admin": masked},
 		},
 		"an open API with a spelling": {
 			[]oda.API{shop, internalAPI("/shop/admin"), openAPI("a", "upper", "/shop/Admin", "two")},
@@ -92,46 +92,6 @@ func TestEachRuleAboveAPrivatePathRefusesItsSpellings(t *testing.T) {
 			assert.False(t, isChanged, "%s: the route of %s becomes %v", name, key, rules)
 		}
 	}
-}
-
-func TestTheRootTakesNoSpellingFromAUsersRule(t *testing.T) {
-	const anyHost = "hosts: ['*']"
-	for _, c := range []struct{ spec, match, taken, refused string }{
-		{anyHost, "uri: {prefix: /Sales}", "/Sales/1", "/SALES"},
-		{anyHost, "uri: {exact: //sales}", "//sales?a", "//sales/1"},
-		{anyHost, "uri: {prefix: /SALES/a}, ignoreUriCase: true", "/Sales/A", "/Sales/b"},
-		{anyHost, "uri: {regex: '^/S[a-z]+/[0-9]+$'}", "/Sales/1?a", "/Sales/a"},
-		{anyHost, "uri: {regex: '/Sales$|/x'}", "/Sales?a", "/SALES"},
-		{anyHost, "uri: {regex: '.*[.]png$|.*[.]css$'}", "/Sales/a.png?v", "/Sales?.png"},
-		{anyHost, `uri: {regex: '/[^/]+\.js'}`, "/Sales;.js", "/Sales?.js"},
-		{anyHost + ", exportTo: [.]", "uri: {regex: /.*}", "", "/Sales"},
-		{anyHost, "uri: {prefix: /Sales}, port: 443", "/Sales", "/SALES"},
-		{anyHost + ", exportTo: [canvas]", "uri: {prefix: /Sales}", "/Sales", "/SALES"},
-		{"hosts: ['*.example.com']", "uri: {prefix: /Sales}", "/Sales", "/SALES"},
-		{anyHost, "uri: {prefix: /}", "", "/Sales"},
-	} {
-		for _, isPaused := range []bool{false, true} {
-			s, root := shieldedSite(t, "api.example.com")
-			s.paused[root.Key] = isPaused
-			s.addRoute(t, c.spec, c.match)
-			if c.taken != "" {
-				assert.Equal(t, "ns/user", s.answer(c.taken), "%+v", c)
-			}
-			if c.refused != "" {
-				assert.Equal(t, "404", s.answer(c.refused), "%+v", c)
-			}
-		}
-	}
-}
-
-func TestTheLiteralShieldStaysAloneIfTheExceptionsDoNotFit(t *testing.T) {
-	s, _ := shieldedSite(t, "")
-	for i := range 40 {
-		s.apply(t, openAPI("b", fmt.Sprint(i), fmt.Sprintf("/Sales/productOrder%d/v4", i), "two"))
-	}
-	assert.Equal(t, "b/two", s.answer("/Sales/productOrder39/v4"))
-	assert.Equal(t, "404", s.answer("/sales"))
-	assert.Equal(t, "a/one", s.answer("/x"))
 }
 
 func TestAPausedRouteGetsRefusalsAndKeepsThem(t *testing.T) {
@@ -186,4 +146,29 @@ func TestTheCheapTestMissesNoSpelling(t *testing.T) {
 			require.True(t, maySpell(oda.Match{Path: start}, private), start)
 		}
 	})
+}
+
+func TestTheNameOfARuleHidesNoClaim(t *testing.T) {
+	route := func(uri string) virtualService {
+		return readVirtualService(newVirtualService(t, "{hosts: ['*'], gateways: [canvas/g], http: ["+
+			"{name: 'spellings-of:/zzz', match: [{uri: "+uri+"}], directResponse: {status: 200}}, "+
+			"{match: [{uri: {prefix: /other}}]}]}"))
+	}
+	orders := oda.Route{Gateway: "canvas/g", Hosts: []string{"*"}, Path: "/orders"}
+	assert.True(t, route("{prefix: /orders}").holds(orders))
+	assert.True(t, route("{regex: /orders.*}").binding.Rivals(orders))
+	require.False(t, route("{regex: '"+spellingsBelow("/", "/zzz")+"'}").binding.Rivals(orders))
+}
+
+func TestManyRefusalsDoNotHideThatALongerRouteWorks(t *testing.T) {
+	s, shop := newSite(defaults), openAPI("a", "shop", "/shop", "one")
+	apis := []oda.API{shop, openAPI("a", "v1", "/shop/v1", "one")}
+	for _, a := range longPrivateAPIs(90) {
+		a.Path = "/shop/v1" + a.Path
+		apis = append(apis, a)
+	}
+	s.apply(t, apis...)
+	got := firstMatch(BindingOf(s.routes[shop.Key]).matchers, Request{Path: "/shop/v1"}, action{}, &Budget{})
+	assert.True(t, got.Matches)
+	assert.False(t, got.MayMatch)
 }

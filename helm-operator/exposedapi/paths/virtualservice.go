@@ -30,8 +30,10 @@ type virtualService struct {
 	rule   rule
 	size   int
 	action action
-	// copies are the rules of APIs with longer paths.
-	copies []rule
+	// rules are all rules in the VirtualService of an API.
+	rules []rule
+	// named are the paths that can make a private path shared. Copies and shields name none.
+	named []namedPath
 }
 
 // readVirtualService reads a VirtualService whose owner, if it has one, is its controller.
@@ -63,6 +65,11 @@ func readAs(owner oda.Key, vs *unstructured.Unstructured) virtualService {
 				target: r.target, isClosed: r.isRefusal && owner != oda.Key{},
 			}
 			out.claims = append(out.claims, claimsOfRule(c, r, gateway)...)
+		}
+	}
+	for _, r := range all {
+		if owner == (oda.Key{}) || !r.isCopyIn(out.route()) {
+			out.named = append(out.named, r.namedPaths()...)
 		}
 	}
 	if owner == (oda.Key{}) || len(rules) == 0 {
@@ -103,11 +110,7 @@ func (s virtualService) ofAPI(rules []rule, namespace string) virtualService {
 	for i := range s.binding.matchers {
 		s.binding.matchers[i].isOfAPI = true
 	}
-	for _, r := range rules {
-		if r.isCopyIn(s.route()) {
-			s.copies = append(s.copies, r)
-		}
-	}
+	s.rules = rules
 	return s
 }
 
@@ -128,7 +131,7 @@ func (s virtualService) serves(r oda.Route) bool {
 
 // isCurrent reports whether a VirtualService has the route and the destination of its API.
 func (s virtualService) isCurrent(a *api) bool {
-	if a.place.Unshielded != "" {
+	if a.place.Obstacle != nil {
 		return s.serves(a.route) && s.rule.isRefusal
 	}
 	return s.serves(a.route) && s.rule.target == a.destination()

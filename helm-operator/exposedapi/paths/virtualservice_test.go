@@ -72,3 +72,12 @@ func TestRulesKeepUnknownFieldsAndWrongTypes(t *testing.T) {
 	assert.Equal(t, rulesIn(vs), encode(rules))
 	assert.Equal(t, "/a s:80", rules[2].path()+" "+rules[2].target)
 }
+
+func TestIstioDoesNotPutAnEmptyPrefixLast(t *testing.T) {
+	for match, isLast := range map[string]bool{"{}": true, "{uri: {prefix: /}}": true, "{uri: {prefix: ''}}": false} {
+		binding := BindingOf(newVirtualService(t, "{gateways: [g], http: [{match: ["+match+"]}]}"))
+		got := firstMatch(binding.matchers, Request{Path: "/shop"}, action{}, &Budget{})
+		assert.True(t, got.Matches, match)
+		assert.Equal(t, isLast, got.CatchAll, match)
+	}
+}

@@ -25,10 +25,8 @@ type Input struct {
 	Route, Monitor types.UID
 	// Conflict is the reason why the API does not get its path; nil when it does.
 	Conflict *paths.Conflict
-	// Unshielded is [paths.Place.Unshielded].
-	Unshielded string
-	// Obstacle is [paths.Place.Obstacle].
-	Obstacle string
+	// Obstacle is [paths.Place.Obstacle], and Barrier is the result of [paths.Directory.BarrierOf].
+	Obstacle, Barrier *paths.Obstacle
 	// Shorter is [paths.Place.Shorter].
 	Shorter *paths.Shorter
 	// KeptClosedBy names the API's ignore-drift rule while the API's deployed rule is a refusal. Otherwise it is empty.

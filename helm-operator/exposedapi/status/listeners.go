@@ -49,14 +49,6 @@ func (d Entrypoint) service() *corev1.Service {
 	return d.Front
 }
 
-// ProxyNamespace returns the namespace of the Gateway's pods, or "" if it is not known.
-func (d Entrypoint) ProxyNamespace() string {
-	if d.Gateway == nil || d.service() == nil {
-		return ""
-	}
-	return d.Front.Namespace
-}
-
 // servers returns the servers of all Gateways on the pods, in Istio's order.
 func (d Entrypoint) servers() []Server {
 	gateways := append(slices.Clone(d.Gateway.Neighbours), d.Gateway)

@@ -57,21 +57,13 @@ func sharedPort(in Input) string {
 	if in.Shorter == nil {
 		return ""
 	}
-	return " " + WhyReachable(*in.Shorter)
-}
-
-// WhyReachable explains how a shorter route may reach the Service of a closed or internal API.
-func WhyReachable(shorter paths.Shorter) string {
-	gap := ""
-	if shorter.IsLiteralOnly {
-		gap = fmt.Sprintf(" That route refuses only the literal path, because it must leave requests to other routes, "+
-			"such as %s.", shorter.Rival)
-	} else if shorter.Rival != (oda.Key{}) {
-		gap = fmt.Sprintf(" That route does not refuse the spellings that %s may get.", shorter.Rival)
+	shorter := fmt.Sprintf(" The shorter route for %s of %s leads to the same Service and port, so another spelling of "+
+		"this API's path may reach the Service.", in.Shorter.Path, in.Shorter.Owner)
+	if in.Shorter.IsMasked {
+		shorter += fmt.Sprintf(" In that route, this API's path is masked, because another route overlaps with the path: "+
+			"the Service gets such requests with the path %s.", paths.MaskedPath)
 	}
-	return fmt.Sprintf("The shorter route for %s of %s leads to the same Service and port, so another spelling of "+
-		"this API's path may reach the Service.%s Only a Service or port of its own protects this API fully.",
-		shorter.Path, shorter.Owner, gap)
+	return shorter + " Only a Service or port of its own protects this API fully."
 }
 
 // closed reports an API whose deployed rule responds with 503.
@@ -81,8 +73,12 @@ func closed(in Input) *finding {
 	switch {
 	case isDeployed && why != "":
 		return refusal(oda.ReasonNotEnforced, "%s", why)
-	case isDeployed && in.Unshielded != "":
-		return refusal(oda.ReasonPathConflict, "%s", WhyUnshielded(in.Unshielded, in.Obstacle))
+	case in.Barrier != nil:
+		return refusal(oda.ReasonPathConflict, "%s While the API is paused or has an ignore-drift rule, its route keeps "+
+			"the rules for former closed or internal paths. Remove those rules from VirtualService %s/%s too.",
+			WhyUnmasked(*in.Barrier), in.API.Namespace, in.API.Name)
+	case isDeployed && in.Obstacle != nil:
+		return refusal(oda.ReasonPathConflict, "%s", WhyUnmasked(*in.Obstacle))
 	case isDeployed && in.KeptClosedBy != "":
 		return refusal(oda.ReasonNotDeployed, "The path stays closed, because the operator may not open "+
 			"VirtualService %s/%s under the ignore-drift rule %s. Remove that rule, or correct the route yourself.",
@@ -91,12 +87,16 @@ func closed(in Input) *finding {
 	return nil
 }
 
-// WhyUnshielded returns the message of an API for "/" that is closed because it cannot refuse a private path.
-func WhyUnshielded(path, obstacle string) string {
+// WhyUnmasked returns the message of an API for "/" that is closed because it cannot mask a private path.
+func WhyUnmasked(o paths.Obstacle) string {
+	cause, otherRemedy := "the expression for all such paths would exceed Istio's limit of 1,024 bytes",
+		"change the other route"
+	if o.IsRewritten {
+		cause, otherRemedy = "its rule already rewrites the path", "remove that rewrite"
+	}
 	return fmt.Sprintf("The API is closed and responds with 503. A closed or internal API has the path %s and the "+
-		"same Service and port. The route for / cannot refuse that path without hiding other routes. %s Change the "+
-		"path or host of that route, or give one of the two APIs another spec.path, spec.implementation or spec.port.",
-		path, obstacle)
+		"same Service and port, and %s overlaps with that path. The route for / must therefore mask the path, but %s. "+
+		"Give the closed or internal API a port of its own, or %s.", o.Path, o.Rival, cause, otherRemedy)
 }
 
 // WhyUnrouted returns the message of an internal or external API, and "" for any other API.
@@ -158,9 +158,6 @@ func unrouted(in Input, exposure oda.Exposure) *finding {
 	case in.Conflict != nil && in.Conflict.IsFull:
 		return refusal(oda.ReasonPathConflict, "Not routed: %s. Change spec.path, or remove an API below %s.",
 			in.Conflict, in.Conflict.Path)
-	case in.Conflict != nil && in.Conflict.Private != "":
-		return refusal(oda.ReasonPathConflict, "Not routed: %s. Change spec.path or spec.hostname, or ask the owner "+
-			"of / to give the API for %s a Service or port of its own.", in.Conflict, in.Conflict.Private)
 	case in.Conflict != nil:
 		return refusal(oda.ReasonPathConflict, "Not routed: %s. Change spec.path, or delete the other API.",
 			in.Conflict)

@@ -90,6 +90,28 @@ func TestARepairKeepsTheRefusalOfSpellings(t *testing.T) {
 	s.StaysIdle(s.user, s.Idle(s.user))
 }
 
+func TestAMaskReplacesARefusalInOneWrite(t *testing.T) {
+	t.Parallel()
+	const route, mask = "virtualservice/site", ".spec.http[*].rewrite.uriRegexRewrite.rewrite"
+	s := open(t, shared.With(t), "masks")
+	s.gateway()
+	s.service("shop")
+	s.api("site", "/", "implementation: shop")
+	s.Apply(env.ExposedAPI("sales", "/sales", "implementation: shop", isInternal))
+	s.Becomes(route, answers, "404;404;shop;")
+
+	changes := s.watch(s.Get(route))
+	s.api("report", "/sales/report", "implementation: reports")
+	next := nextVersion(t, changes)
+	for next.GetName() != "site" {
+		next = nextVersion(t, changes)
+	}
+	assert.Equal(t, "shop;", env.Field(next, answers))
+	assert.Equal(t, "/.not-published", env.Field(next, mask))
+	s.Says("exposedapi/sales", "Routed", "False Internal", "is masked")
+	s.StaysIdle(s.user, s.Idle(s.user))
+}
+
 func TestAnInternalAPILosesTheRoutesOfUpstreamsOperator(t *testing.T) {
 	t.Parallel()
 	s := open(t, shared.With(t), "internal")

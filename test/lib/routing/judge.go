@@ -31,6 +31,12 @@ const (
 	WrongFalse  Outcome = "WRONG: False, but the requests arrive"
 )
 
+// These outcomes are counted in addition, and only in the worlds of masks.go.
+const (
+	Masked Outcome = "closed or internal, and a request is masked"
+	Kept   Outcome = "a request for an exact or prefix match reaches that match's Service"
+)
+
 // privateService is a Service that no API and no VirtualService names. Only Services of type ExternalName lead to it.
 const privateService = "private"
 
@@ -97,8 +103,9 @@ func (s *Scene) settled() (apis, routes map[string]*unstructured.Unstructured) {
 
 func (i Istiod) compare(s *Scene, apis, routes objects) (map[Outcome]int, []string) {
 	s.Helper()
-	var problems []string
-	v, counts := i.follow(s, s.expand("$gw"), s.arrivals(apis)), map[Outcome]int{}
+	named, counts := s.world.namedRequests(routes), map[Outcome]int{}
+	v := i.follow(s, s.expand("$gw"), s.arrivals(apis, slices.Collect(maps.Keys(named))))
+	problems := v.compareNamed(named, counts)
 	for _, name := range slices.Sorted(maps.Keys(apis)) {
 		api := apis[name]
 		routed, promise := env.Condition(api, "Routed"), s.promise(api)
@@ -106,8 +113,11 @@ func (i Istiod) compare(s *Scene, apis, routes objects) (map[Outcome]int, []stri
 		result := outcome(routed, urlOf(api) != "", arrives)
 		if s.world.isPrivate(api) && result != WrongTrue {
 			result = Private
-			if details = s.world.leaks(v, api, apis, routes); details != "" {
+			if details = s.world.leaks(v, api, apis); details != "" {
 				result = WrongOpen
+			}
+			if s.world.probeHost != "" && v.isMasked(api) {
+				counts[Masked]++
 			}
 		}
 		if counts[result]++; slices.Contains([]Outcome{WrongTrue, WrongFalse, WrongOpen}, result) {
@@ -123,23 +133,30 @@ func (i Istiod) compare(s *Scene, apis, routes objects) (map[Outcome]int, []stri
 	return counts, problems
 }
 
-// arrivals returns the requests for the APIs that reach the gateway's pod.
-func (s *Scene) arrivals(apis map[string]*unstructured.Unstructured) map[string]arrival {
-	requests := map[string]arrival{}
+// arrivals returns those requests for the APIs and for further URLs that reach the gateway's pod.
+func (s *Scene) arrivals(apis objects, urls []string) map[string]arrival {
 	for _, api := range apis {
-		urls := requestsOf(api, apis)
+		urls = append(urls, requestsOf(api, apis)...)
 		if s.world.isPrivate(api) {
 			for _, p := range probesOf(api) {
 				urls = append(urls, p.url)
 			}
 		}
-		for _, request := range urls {
-			if at, accepted := s.world.atPod(request); accepted {
-				requests[request] = at
-			}
+	}
+	requests := map[string]arrival{}
+	for _, request := range urls {
+		if at, accepted := s.world.atPod(request); accepted {
+			requests[request] = at
 		}
 	}
 	return requests
+}
+
+// Answer returns what a request for a path gets on the host of the API a/root, in a judged scene.
+func (i Istiod) Answer(s *Scene, path string) string {
+	s.Helper()
+	address := strings.TrimSuffix(urlOf(s.reported()["a/root"]), "/") + path
+	return i.follow(s, s.expand("$gw"), s.arrivals(nil, []string{address})).Answers[address]
 }
 
 // arrive reports whether all requests get what was promised. The details say what each request gets.

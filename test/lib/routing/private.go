@@ -13,6 +13,9 @@ import (
 // closedAnswer is what tools/istio/follow says of a request for a closed API.
 const closedAnswer = "503 direct response"
 
+// MaskedSuffix ends what tools/istio/follow says of a request for a masked path.
+const MaskedSuffix = " path=/.not-published"
+
 // isPrivate reports whether an API must be closed or internal. It reads only the spec and the world's settings.
 func (w World) isPrivate(api *unstructured.Unstructured) bool {
 	has := func(field string) bool {
@@ -50,16 +53,15 @@ func probesOf(api *unstructured.Unstructured) []probe {
 }
 
 // leaks describes the requests for the path of a private API that reach its Service. An open API may publish the same
-// path or a longer one. routes are the VirtualServices.
-func (w World) leaks(v view, api *unstructured.Unstructured, all, routes objects) (found string) {
+// path or a longer one.
+func (w World) leaks(v view, api *unstructured.Unstructured, all objects) (found string) {
 	own := env.Field(api, ".spec.path")
 	for _, p := range probesOf(api) {
 		answer, _, _ := strings.Cut(v.Answers[p.url], " ")
-		if answer != clusterOf(api) {
+		if answer != clusterOf(api) || strings.HasSuffix(v.Answers[p.url], MaskedSuffix) {
 			continue
 		}
-		isLiteral := p.path == own || strings.HasPrefix(p.path, strings.TrimSuffix(own, "/")+"/")
-		isLeak := isLiteral || !isLeftToOthers(p.path, api, routes)
+		isLeak := true
 		for _, other := range all {
 			path := env.Field(other, ".spec.path")
 			publishes := len(path) >= len(own) && strings.HasPrefix(p.path, path)
@@ -71,6 +73,13 @@ func (w World) leaks(v view, api *unstructured.Unstructured, all, routes objects
 		}
 	}
 	return found
+}
+
+// isMasked reports whether a request for the path of a private API gets a masked path.
+func (v view) isMasked(api *unstructured.Unstructured) bool {
+	return slices.ContainsFunc(probesOf(api), func(p probe) bool {
+		return strings.HasSuffix(v.Answers[p.url], MaskedSuffix)
+	})
 }
 
 func clusterOf(api *unstructured.Unstructured) string {

@@ -3,14 +3,9 @@
 package routing
 
 import (
-	"regexp"
-	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
-	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // objects are keyed by "a/name" or "b/name".
@@ -30,41 +25,7 @@ func spellingsOf(path string) []string {
 	}
 }
 
-// isLeftToOthers reports whether the route for "/" of a private API's namespace must leave a request to another
-// VirtualService. If Istio then ignores that VirtualService, or a condition of its rule fails, "/" gets the request.
-func isLeftToOthers(path string, api *unstructured.Unstructured, routes objects) bool {
-	var hasRoot, isWanted bool
-	for _, route := range routes {
-		rules, _, _ := unstructured.NestedSlice(route.Object, "spec", "http")
-		own, _ := rules[len(rules)-1].(map[string]any)
-		isRoot := metav1.GetControllerOf(route) != nil && env.Field(route, ".spec.http[-1].match[0].uri.prefix") == "/"
-		if isRoot && route.GetNamespace() == api.GetNamespace() {
-			hasRoot = true
-			continue
-		}
-		isForGateway := strings.HasSuffix(env.Field(route, ".spec.gateways[0]"), "component-gateway")
-		matches, _ := own["match"].([]any)
-		isMatched := slices.ContainsFunc(matches, func(m any) bool { return hasPath(m, path) })
-		isWanted = isWanted || (isForGateway && isMatched)
-	}
-	return hasRoot && isWanted
-}
-
-// hasPath reports whether a match has a path, whatever its further conditions are.
-func hasPath(match any, path string) bool {
-	fields, _ := match.(map[string]any)
-	uri, _, _ := unstructured.NestedStringMap(fields, "uri")
-	pattern := regexp.QuoteMeta(uri["prefix"]) + ".*"
-	if uri["prefix"] == "" {
-		pattern = regexp.QuoteMeta(uri["exact"]) + uri["regex"]
-	}
-	if fields["ignoreUriCase"] == true {
-		pattern = "(?i)" + pattern
-	}
-	return regexp.MustCompile("^(?:" + pattern + ")$").MatchString(path)
-}
-
-// spelledPaths has open routes whose paths are spellings of private paths. Each must keep its requests.
+// spelledPaths has open routes whose paths are spellings of private paths. Each API must keep its requests.
 func spelledPaths() Case {
 	return Case{World{Name: "spelled", Steps: [][]string{
 		append(services(), canvasGateway,

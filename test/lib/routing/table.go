@@ -119,6 +119,8 @@ func policies() Case {
 				"CORS: {enabled: true, handlePreflightRequests: {enabled: true, maxAge: 0}}"),
 			api("a/unusable", "/unusable", "one:8080",
 				"CORS: {enabled: true, handlePreflightRequests: {enabled: true, allowMethods: get}}"),
+			api("a/methods", "/methods", "one:8080",
+				"CORS: {enabled: true, handlePreflightRequests: {enabled: true, allowMethods: '*'}}"),
 			api("a/wildcard", "/wildcard", "one:8080", "CORS: {enabled: true, allowOrigins: 'https://*.example.com'}"),
 			api("a/template", "/template", "one:8080", "template: 'https://example.com/plugins.yaml'"),
 		}, {
@@ -128,6 +130,7 @@ func policies() Case {
 	}}, map[string]status{
 		"a/orders-v4": routed, "a/orders-v5": notRouted, "a/shop": routed, "a/shop-v4": routed, "a/shop-v5": routed,
 		"a/wildcard": routed, "a/no-cache": reportsPolicy, "a/template": reportsPolicy, "a/unusable": reportsPolicy,
+		"a/methods": {routed: "True", policies: "True"},
 	}}
 }
 

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -40,6 +42,9 @@ type World struct {
 	tenantPort int32
 	// localGateway puts the Gateway into namespace a, where the operator looks for it by default.
 	localGateway bool
+	// probeHost, unless it is empty, is a host that reaches all routes with a wildcard. Each exact or prefix match must
+	// then get its requests.
+	probeHost string
 }
 
 // These addresses are reserved for documentation. Nothing connects to them.
@@ -65,18 +70,44 @@ type Scene struct {
 	// history has the manifests that were applied, for the message of a failure.
 	history []string
 	// marks counts the calls of catchUp.
-	marks int
+	marks    int
+	operator *env.Program
 }
 
 // Start creates the world's namespaces and gateway pod, applies the first step, and starts the operator.
 func (w World) Start(t *testing.T, e *env.Env) *Scene {
 	t.Helper()
+	s := w.prepare(t, e)
+	s.startOperator(t)
+	return s
+}
+
+// StartRelease is like [World.Start] for a release, whose folder has its helm-operator in bin. It changes the
+// environment, so the test cannot be parallel.
+func (w World) StartRelease(t *testing.T, e *env.Env, source string) *Scene {
+	t.Helper()
+	s := w.prepare(t, e)
+	defer t.Setenv("DATAPOWER_BIN", env.NeedPrograms(t))
+	t.Setenv("DATAPOWER_BIN", filepath.Join(source, "bin"))
+	s.startOperator(t, "--watches-file="+filepath.Join(source, "watches.yaml"))
+	return s
+}
+
+// Upgrade lets the release finish its work, and then replaces it with this version.
+func (s *Scene) Upgrade(t *testing.T) {
+	t.Helper()
+	s.settled()
+	s.operator.Stop(syscall.SIGTERM)
+	s.startOperator(t)
+}
+
+func (w World) prepare(t *testing.T, e *env.Env) *Scene {
+	t.Helper()
 	if w.ports == nil {
 		w.ports = standardPorts
 	}
 	s := &Scene{Env: e.With(t), world: w}
-	watched := slices.Compact([]string{s.expand("$gw"), s.expand("$a"), s.expand("$b")})
-	for _, name := range watched {
+	for _, name := range s.watched() {
 		s.create("{apiVersion: v1, kind: Namespace, metadata: {name: " + name + "}}")
 	}
 	s.createGatewayPod()
@@ -87,16 +118,25 @@ func (w World) Start(t *testing.T, e *env.Env) *Scene {
 	s.create(strings.Replace(string(role), "helm-operator-exposedapi", s.user(), 1))
 	s.create(fmt.Sprintf(`{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: %s},
 		roleRef: {kind: ClusterRole, name: %[1]s}, subjects: [{kind: User, name: %[1]s}]}`, s.user()))
-	variables := []string{"WATCH_NAMESPACE=" + strings.Join(watched, ",")}
-	if !w.localGateway {
+	return s
+}
+
+func (s *Scene) watched() []string {
+	return slices.Compact([]string{s.expand("$gw"), s.expand("$a"), s.expand("$b")})
+}
+
+func (s *Scene) startOperator(t *testing.T, args ...string) {
+	t.Helper()
+	variables := []string{"WATCH_NAMESPACE=" + strings.Join(s.watched(), ",")}
+	if !s.world.localGateway {
 		variables = append(variables, s.expand("APIOPERATORISTIO_COMPONENTGATEWAY=$gateway"))
 	}
-	for _, setting := range w.settings {
+	for _, setting := range s.world.settings {
 		variables = append(variables, "APIOPERATORISTIO_"+setting)
 	}
 	kubeconfig := s.KubeconfigFor(s.user(), "system:authenticated")
-	env.StartProgram(t, env.Command{Program: "helm-operator", Kubeconfig: kubeconfig, Env: variables})
-	return s
+	command := env.Command{Program: "helm-operator", Kubeconfig: kubeconfig, Args: args, Env: variables}
+	s.operator = env.StartProgram(t, command)
 }
 
 func (s *Scene) user() string { return "operator-of-world-" + s.world.Name }

@@ -35,7 +35,7 @@ func TestRoutedAgreesWithIstiod(t *testing.T) {
 	istiod := routing.StartIstiod(t, shared.With(t))
 	t.Run("table", func(t *testing.T) {
 		outcomes := newIstioTally(t)
-		for _, c := range routing.Table(t) {
+		for _, c := range slices.Concat(routing.Table(t), routing.RootCases()) {
 			t.Run(c.Name, func(t *testing.T) {
 				t.Parallel()
 				scene := c.Play(t, shared.With(t))
@@ -48,6 +48,9 @@ func TestRoutedAgreesWithIstiod(t *testing.T) {
 		}
 	})
 	t.Run("random", func(t *testing.T) { judgeRandomWorlds(t, istiod) })
+	t.Run("roots", func(t *testing.T) { judgeRandomRoots(t, istiod) })
+	t.Run("rewrite", func(t *testing.T) { judgeAUsersRewrite(t, istiod) })
+	t.Run("upgrade", func(t *testing.T) { judgeUpgrades(t, istiod) })
 }
 
 func judgeRandomWorlds(t *testing.T, istiod routing.Istiod) {
@@ -67,16 +70,21 @@ func judgeRandomWorlds(t *testing.T, istiod routing.Istiod) {
 		world := routing.Random(*firstSeed + uint64(i))
 		t.Run(world.Name, func(t *testing.T) {
 			t.Parallel()
-			scene := world.Start(t, shared.With(t))
-			outcomes.add(istiod.Judge(scene))
-			for _, step := range world.Steps[1:] {
-				if t.Failed() {
-					return // later steps would repeat the failure
-				}
-				scene.Step(step)
-				outcomes.add(istiod.Judge(scene))
-			}
+			play(t, world, func(scene *routing.Scene) { outcomes.add(istiod.Judge(scene)) })
 		})
+	}
+}
+
+// play calls judge after each step of a world.
+func play(t *testing.T, world routing.World, judge func(*routing.Scene)) {
+	scene := world.Start(t, shared.With(t))
+	judge(scene)
+	for _, step := range world.Steps[1:] {
+		if t.Failed() {
+			return // later steps would repeat the failure
+		}
+		scene.Step(step)
+		judge(scene)
 	}
 }
 

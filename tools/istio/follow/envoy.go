@@ -44,8 +44,28 @@ func (g gateway) follow(address string, at arrival, origins []string) (string, e
 		return "503 no cluster " + name, nil
 	}
 	policy, err := describeCORS(chosen, origins)
+	if path := rewritten(chosen, request.EscapedPath()); path != request.EscapedPath() {
+		return name + policy + " path=" + path, err
+	}
 	return name + policy, err
 }
+
+// rewritten returns the path that the cluster gets. As Envoy documents, the expression sees the path without the query,
+// may match anywhere, and each of its matches is replaced.
+func rewritten(r *route.Route, path string) string {
+	if prefix := r.GetRoute().GetPrefixRewrite(); prefix != "" {
+		return prefix + strings.TrimPrefix(path, r.GetMatch().GetPrefix()+r.GetMatch().GetPath())
+	}
+	rewrite := r.GetRoute().GetRegexRewrite()
+	if rewrite == nil {
+		return path
+	}
+	substitution := groupReference.ReplaceAllString(strings.ReplaceAll(rewrite.GetSubstitution(), "$", "$$"), "$${$1}")
+	return regexp.MustCompile(rewrite.GetPattern().GetRegex()).ReplaceAllString(path, substitution)
+}
+
+// groupReference finds RE2's references to groups, such as \1, which Go writes as ${1}.
+var groupReference = regexp.MustCompile(`\\([0-9])`)
 
 func (g gateway) filterChain(at arrival, serverName string) *listener.FilterChain {
 	if !at.TLS || net.ParseIP(serverName) != nil {

@@ -30,7 +30,8 @@ type arrival struct {
 }
 
 type result struct {
-	// Answers has the cluster and the CORS policy for each URL, or the reason why the request reaches no cluster.
+	// Answers has the cluster, the CORS policy and a rewritten path for each URL, or the reason why the request reaches
+	// no cluster.
 	Answers map[string]string
 	// Destinations are the clusters of all routes.
 	Destinations []string

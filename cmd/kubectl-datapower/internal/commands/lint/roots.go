@@ -15,7 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi"
 )
 
-// checkRoots warns if the APIs and VirtualServices among objects close an API for "/", or weaken its refusals.
+// checkRoots warns if the APIs and VirtualServices among objects close an API for "/".
 func (l *Linter) checkRoots(objects []manifest.Object) {
 	isRoot := func(o manifest.Object) bool {
 		return o.GroupVersionKind().Group == oda.Group && oda.Read(o.Unstructured).Path == "/"
@@ -41,7 +41,7 @@ func (l *Linter) checkRoots(objects []manifest.Object) {
 		rendered, _ := l.chart.Render(api.Unstructured, chart.Cluster{Values: values}) // check reports an error.
 		for _, route := range rendered {
 			apply.OwnerOf(api.Unstructured).Label(route)
-			routing.Add(route)
+			routing.AddRendered(api.Unstructured, route)
 		}
 	}
 	warnings := routing.RootWarnings()

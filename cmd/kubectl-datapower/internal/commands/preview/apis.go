@@ -96,7 +96,7 @@ const maxRounds = 4
 func (p Previewer) renderRound(
 	ctx context.Context, apis []Change, values []map[string]any, routing exposedapi.Preview,
 ) (hasChanged bool, _ error) {
-	var rendered []*unstructured.Unstructured
+	var rendered []*Change
 	for i := range apis {
 		c := &apis[i]
 		present, err := routing.Values(ctx, c.resource)
@@ -111,12 +111,15 @@ func (p Previewer) renderRound(
 		if err != nil {
 			return false, err
 		}
-		rendered = append(rendered, c.owned()...)
+		rendered = append(rendered, c)
 	}
-	for _, object := range rendered {
-		routing.Add(object)
+	for _, c := range rendered {
+		for _, object := range c.owned() {
+			routing.AddRendered(c.resource, object)
+			hasChanged = true
+		}
 	}
-	return len(rendered) > 0, nil
+	return hasChanged, nil
 }
 
 // warnOfRoute says why the requests for an API will not reach its Service.

@@ -12,13 +12,21 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 )
 
-func TestARootThatCannotRefuseAPathSaysWhyItIsClosed(t *testing.T) {
-	in := Input{API: shop(), Route: "uid", Unshielded: "/sales"}
-	in.API.Path = "/"
-	got := routed(in)
-	assert.Equal(t, metav1.ConditionFalse, got.Status)
-	assert.Equal(t, oda.ReasonPathConflict, got.Reason)
-	assert.Regexp(t, "responds with 503.* the path /sales .* another spec.path", got.Message)
+func TestARootThatCannotMaskAPathSaysWhyItIsClosed(t *testing.T) {
+	tooLong := paths.Obstacle{Path: "/sales", Rival: oda.Key{Kind: "VirtualService", Namespace: "b", Name: "report"}}
+	rewritten := tooLong
+	rewritten.IsRewritten = true
+	for cause, in := range map[string]Input{
+		"1,024 bytes":       {Obstacle: &tooLong},
+		"rewrites the path": {Barrier: &rewritten, HeldBack: true},
+	} {
+		in.API, in.Route = shop(), "uid"
+		in.API.Path = "/"
+		got := routed(in)
+		assert.Equal(t, metav1.ConditionFalse, got.Status)
+		assert.Equal(t, oda.ReasonPathConflict, got.Reason)
+		assert.Regexp(t, "with 503.* the path /sales .* b/report .*"+cause+".* a port of its own", got.Message)
+	}
 }
 
 func TestAPrivateAPINamesTheShorterRouteToItsService(t *testing.T) {
@@ -30,6 +38,10 @@ func TestAPrivateAPINamesTheShorterRouteToItsService(t *testing.T) {
 		assert.NotContains(t, routed(in).Message, "shorter")
 		in.Shorter = &paths.Shorter{Owner: oda.Key{Kind: "ExposedAPI", Namespace: "a", Name: "site"}, Path: "/"}
 		assert.Regexp(t, "route for / of ExposedAPI a/site .* Only a Service or port of its own", routed(in).Message)
+		assert.NotContains(t, routed(in).Message, "masked")
+		in.Shorter.IsMasked = true
+		assert.Regexp(t, "is masked, .* the path /.not-published", routed(in).Message)
+		assert.NotContains(t, routed(in).Message, "refuse")
 	}
 }
 
@@ -42,11 +54,4 @@ func TestTheAdviceToIgnorePoliciesNamesItsReach(t *testing.T) {
 	api := shop()
 	api.Policies = []oda.Policy{{Field: "spec.template", ControlsAccess: true}}
 	assert.Contains(t, WhyClosed(api, oda.Settings{}), "=ignore, but that opens the closed APIs of all namespaces")
-}
-
-func TestAPrivateAPINamesTheRivalOfItsRefusal(t *testing.T) {
-	shorter := paths.Shorter{Path: "/", Rival: oda.Key{Kind: "VirtualService", Namespace: "b", Name: "canary"}}
-	assert.Contains(t, WhyReachable(shorter), "the spellings that VirtualService b/canary may get")
-	shorter.IsLiteralOnly = true
-	assert.Regexp(t, "refuses only the literal path, .* VirtualService b/canary", WhyReachable(shorter))
 }
