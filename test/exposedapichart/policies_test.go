@@ -61,7 +61,7 @@ func TestNoCORSPolicyCostsAnAPIItsRoute(t *testing.T) {
 		cors := fmt.Sprintf("CORS: {enabled: %s, allowCredentials: %s, allowOrigins: %s, "+
 			"handlePreflightRequests: {allowMethods: %s, allowHeaders: %s, maxAge: %s}}",
 			draw([]string{"true"}, []string{"'false'", "1"}), draw([]string{"true"}, []string{"'no'"}), origins,
-			draw([]string{"null", "''", "[GET]", "'PUT, GET'"}, []string{"get", "'*'", "7"}),
+			draw([]string{"null", "''", "[GET]", "'PUT, GET'", "'*'"}, []string{"get", "7"}),
 			draw([]string{"null", "'*'", "'X-A, B'"}, []string{"'a b'", "true"}),
 			draw([]string{"null", "0", "60", "'60'"}, []string{"-1", "long", "[]"}))
 		rule := ruleOf(t, cors)

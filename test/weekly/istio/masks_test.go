@@ -7,6 +7,7 @@ package istio_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -21,6 +22,7 @@ const (
 	rootAPI, rootRoute = "exposedapi/root", "virtualservice/root"
 	pause              = "datapower.ibm.com/pause=true"
 	closedAnswer       = "503 direct response"
+	openAnswer         = `^outbound\|8080\|\|one\.\S+$`
 )
 
 // judgeRandomRoots needs a quarter of the changes, because each of them is near a private path.
@@ -36,7 +38,7 @@ func judgeRandomRoots(t *testing.T, istiod routing.Istiod) {
 			t.Parallel()
 			play(t, world, func(scene *routing.Scene) {
 				outcomes.add(istiod.Judge(scene))
-				assert.Regexp(t, `^outbound\|8080\|\|one\.\S+$`, istiod.Answer(scene, "/index.html"), "/ stays open")
+				assert.Regexp(t, openAnswer, istiod.Answer(scene, "/index.html"), "/ stays open")
 			})
 		})
 	}
@@ -50,7 +52,8 @@ func judgeAUsersRewrite(t *testing.T, istiod routing.Istiod) {
 	a := scene.At("rewrite-a")
 	a.Kubectl("annotate", rootAPI, pause)
 	istiod.Judge(scene)
-	a.Kubectl("patch", rootRoute, "--type=json", "-p", `[{"op":"add","path":"/spec/http/2/rewrite","value":{"uri":"/app/"}}]`)
+	a.Kubectl("patch", rootRoute, "--type=json", "-p",
+		`[{"op":"add","path":"/spec/http/2/rewrite","value":{"uri":"/app/"}}]`)
 	edited := a.Field(rootRoute, ".spec")
 
 	scene.Step(world.Steps[1])
@@ -69,44 +72,51 @@ func judgeUpgrades(t *testing.T, istiod routing.Istiod) {
 	at := slices.IndexFunc(releases, func(r env.Release) bool { return r.Version == "0.8.0" })
 	require.GreaterOrEqual(t, at, 0)
 	source := takeover.BuildHelmOperator(t, releases[at].Commit)
-	for i, c := range []struct{ isPaused, wasClosed bool }{{false, false}, {true, false}, {false, true}, {true, true}} {
-		t.Run(fmt.Sprintf("%+v", c), func(t *testing.T) {
-			world := routing.BeforeMasks(fmt.Sprint("upgrade-", i), c.wasClosed)
-			scene := world.StartRelease(t, shared.With(t), source)
-			a := scene.At(world.Name + "-a")
-			a.Says(rootAPI, "Routed", "True")
-			scene.Step(world.Steps[1])
-			if c.wasClosed {
-				a.Says(rootAPI, "Routed", "False PathConflict")
-			} else {
-				a.Becomes(rootRoute, `.spec.http[*].match[0].withoutHeaders.*.regex`,
-					"/sales/report.* /former/public([/?].*)?")
-			}
-			if c.isPaused {
-				a.Kubectl("annotate", rootAPI, "exposedapi/shop", pause)
-				a.Delete("exposedapi/former")
-			}
+	for i, u := range []upgrade{{false, false}, {true, false}, {false, true}, {true, true}} {
+		t.Run(fmt.Sprintf("%+v", u), func(t *testing.T) { u.judge(t, istiod, fmt.Sprint("upgrade-", i), source) })
+	}
+}
 
-			scene.Upgrade(t)
-			a.Until("the exceptions are gone", func() error {
-				if exceptions := a.Field(rootRoute, ".spec.http[*].match[*].withoutHeaders"); exceptions != "" {
-					return fmt.Errorf("the route for / has %s", exceptions)
-				}
-				return nil
-			})
-			want := map[string]string{
-				"/index.html": `\|one\.\S+$`, "/Metrics": "^404", "/Keys": "^503",
-				"/sales": routing.MaskedSuffix, "/Sales": routing.MaskedSuffix, "/former": routing.MaskedSuffix,
+// upgrade is the state of the API for "/" when the upgrade begins.
+type upgrade struct{ isPaused, isClosed bool }
+
+func (u upgrade) judge(t *testing.T, istiod routing.Istiod, name, source string) {
+	const exceptions = ".spec.http[*].match[*].withoutHeaders"
+	world := routing.BeforeMasks(name, u.isClosed)
+	scene := world.StartRelease(t, shared.With(t), source)
+	a := scene.At(name + "-a")
+	a.Says(rootAPI, "Routed", "True")
+	scene.Step(world.Steps[1])
+	if u.isClosed {
+		a.Says(rootAPI, "Routed", "False PathConflict")
+	} else {
+		a.Until("the shields leave out the other routes", func() error {
+			got := a.Field(rootRoute, exceptions)
+			if !strings.Contains(got, "/sales/report") || !strings.Contains(got, "/former/public") {
+				return fmt.Errorf("the exceptions are %q", got)
 			}
-			if c.isPaused && c.wasClosed {
-				want = map[string]string{"/index.html": closedAnswer, "/sales": closedAnswer, "/former": closedAnswer}
-			} else {
-				a.Says("exposedapi/sales", "Routed", "False Internal", "is masked")
-			}
-			assert.Positive(t, istiod.Judge(scene)[routing.Kept])
-			for path, answer := range want {
-				assert.Regexp(t, answer, istiod.Answer(scene, path), path)
-			}
+			return nil
 		})
+	}
+	if u.isPaused {
+		a.Kubectl("annotate", rootAPI, "exposedapi/shop", pause)
+		a.Delete("exposedapi/former")
+	}
+
+	scene.Upgrade(t)
+	want := map[string]string{"/index.html": closedAnswer, "/sales": closedAnswer, "/former": closedAnswer}
+	if staysClosed := u.isPaused && u.isClosed; staysClosed {
+		a.Says(rootAPI, "Routed", "False NotDeployed", "end the pause")
+	} else {
+		a.Says("exposedapi/sales", "Routed", "False Internal", "is masked")
+		want = map[string]string{
+			"/index.html": openAnswer, "/Metrics": "^404", "/Keys": closedAnswer,
+			"/sales": routing.MaskedSuffix, "/Sales": routing.MaskedSuffix, "/former": routing.MaskedSuffix,
+		}
+	}
+	assert.Positive(t, istiod.Judge(scene)[routing.Kept])
+	assert.Empty(t, a.Field(rootRoute, exceptions))
+	for path, answer := range want {
+		assert.Regexp(t, answer, istiod.Answer(scene, path), path)
 	}
 }
