@@ -9,8 +9,6 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
-	"github.com/datapower-operator/datapower-operator/api/oda"
 )
 
 // The route for "/" cannot refuse a shared path (see shared.go), so its own rule gets a mask instead: a rewrite of each
@@ -37,7 +35,7 @@ func (d *Directory) withMasks(rules []rule, root outerRoute) ([]rule, *Obstacle)
 	rules = slices.DeleteFunc(rules, rule.isBarrier)
 	shared := d.sharedPaths(rules, root)
 	isShared := func(path string) bool {
-		return slices.ContainsFunc(shared, func(s sharedPath) bool { return s.path == path })
+		return slices.ContainsFunc(shared, func(p privatePath) bool { return p.path == path })
 	}
 	isReplaced := func(r rule) bool { return r.isShield() && isShared(r.path()) }
 	var masked []rule
@@ -59,33 +57,6 @@ func (d *Directory) withMasks(rules []rule, root outerRoute) ([]rule, *Obstacle)
 	return masked, nil
 }
 
-// sharedPath is a private path with the route because of which it is shared.
-type sharedPath struct {
-	privatePath
-	rival oda.Key
-}
-
-// sharedPaths returns the shared paths that the rules of the route for "/" refuse, sorted. The caller holds the lock.
-func (d *Directory) sharedPaths(rules []rule, root outerRoute) (shared []sharedPath) {
-	isOpenEnded := map[string]bool{}
-	for _, r := range slices.Backward(rules) { // A shield precedes the refusal of its spellings, and knows more.
-		for _, refusal := range r.spellings {
-			isOpenEnded[refusal.spellingsOf()] = false
-		}
-		if r.isShield() {
-			isOpenEnded[r.path()] = r.matches[0].uri.prefix != "" && !strings.HasSuffix(r.path(), "/")
-		}
-	}
-	for _, path := range slices.Sorted(maps.Keys(isOpenEnded)) {
-		p := privatePath{path, isOpenEnded[path]}
-		hasSpellings := spelledRest("/", path) != "" // The path "//" has none, and so keeps its shield.
-		if rival := d.rivalFor(p, root); hasSpellings && rival != (oda.Key{}) {
-			shared = append(shared, sharedPath{p, rival})
-		}
-	}
-	return shared
-}
-
 // needsMask reports whether a rule of the route for "/" would publish a shared path without a mask. Other rules are
 // protected by their refusals of spellings, which take only their own requests. The caller holds the lock.
 func (d *Directory) needsMask(r rule, root outerRoute) bool {
@@ -98,7 +69,7 @@ func (d *Directory) needsMask(r rule, root outerRoute) bool {
 }
 
 // masking returns a rule that also masks some paths. The rule keeps the paths that it masks already.
-func (r rule) masking(shared []sharedPath) (rule, *Obstacle) {
+func (r rule) masking(shared []privatePath) (rule, *Obstacle) {
 	alternatives, hasOtherRewrite := r.mask()
 	var regex string
 	for _, s := range shared {

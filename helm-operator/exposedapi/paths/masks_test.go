@@ -141,7 +141,7 @@ func TestAMaskHasTheSpellingsOfARefusal(t *testing.T) {
 		request := "/" + strings.Join(rapid.SliceOfN(rapid.SampledFrom(parts), 0, 7).Draw(t, "request"), "")
 		r, isRefused := readRule(map[string]any{}), false
 		for _, private := range rapid.SliceOfN(rapid.SampledFrom(privates), 1, 3).Draw(t, "paths") {
-			r, _ = r.masking([]sharedPath{{privatePath: privatePath{path: private}}})
+			r, _ = r.masking([]privatePath{{path: private}})
 			require.True(t, r.masks(private))
 			require.Equal(t, MaskedPath, rewritten(r, private))
 			isRefused = isRefused || regexp.MustCompile("^(?:"+spellingsBelow("/", private)+")$").MatchString(request)
@@ -286,27 +286,26 @@ func TestAPausedRootLosesTheExceptionsOfItsShields(t *testing.T) {
 	}
 }
 
-// BenchmarkNewAPI measures the decisions for one new API and its route, beside 300 open APIs.
+// BenchmarkNewAPI measures the decisions for one API and its route that come and go, beside 300 open APIs.
 func BenchmarkNewAPI(b *testing.B) {
 	for _, count := range []int{0, 30} {
 		b.Run(fmt.Sprint("private=", count), func(b *testing.B) {
-			s := newSite(defaults)
-			s.Postpone()
-			apis := append(longPrivateAPIs(count), openAPI("a", "root", "/", "one"))
+			d, root := NewDirectory(func([]oda.Key) {}), openAPI("a", "root", "/", "one")
+			for _, a := range append(longPrivateAPIs(count), root) {
+				d.Set(a, defaults)
+			}
 			for i := range 300 {
 				a := openAPI("b", fmt.Sprint(i), fmt.Sprintf("/r%d/tmf-api/productOrder/v4", i), "two")
-				s.SetVirtualService(routeOf(a, defaults))
-				apis = append(apis, a)
+				d.Set(a, defaults)
+				d.SetVirtualService(routeOf(a, defaults))
 			}
-			s.apply(b, apis...)
+			d.SetVirtualService(routeOf(root, defaults, placeOf(d, root, defaults).Longer...))
 			added := openAPI("b", "new", "/new", "two")
 			for b.Loop() {
-				s.Set(added, defaults)
-				s.SetVirtualService(routeOf(added, defaults))
-				b.StopTimer()
-				s.Forget(added.Key)
-				s.ForgetVirtualService(nameOf(added.Key))
-				b.StartTimer()
+				d.Set(added, defaults)
+				d.SetVirtualService(routeOf(added, defaults))
+				d.Forget(added.Key)
+				d.ForgetVirtualService(nameOf(added.Key))
 			}
 		})
 	}

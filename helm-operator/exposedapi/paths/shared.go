@@ -18,6 +18,7 @@ import (
 // namedPath is an exact or prefix match, other than "/", with the Service and port of its rule.
 type namedPath struct {
 	oda.Match
+	stem   stem
 	target string
 }
 
@@ -25,7 +26,7 @@ type namedPath struct {
 func (r rule) namedPaths() (named []namedPath) {
 	for _, m := range r.matches {
 		if literal := m.literal(); literal.Path != "" && literal.Path != "/" {
-			named = append(named, namedPath{literal, r.target})
+			named = append(named, namedPath{literal, stemOf(literal), r.target})
 		}
 	}
 	return named
@@ -33,53 +34,72 @@ func (r rule) namedPaths() (named []namedPath) {
 
 // privatePath is a path that the route for "/" keeps from its Service.
 type privatePath struct {
-	path string
+	// folder is [folderOf] the path.
+	path, folder string
 	// isOpenEnded is true if the path's shield does not match whole segments, so that /sales includes /sales-admin.
 	isOpenEnded bool
+	// rival is the route because of which the path is shared, or zero. Of several routes, it is the first by name.
+	rival oda.Key
 }
 
 // mayGet reports whether a match may get a request that the refusals of a private path would take.
-func (n namedPath) mayGet(p privatePath) bool {
-	return maySpell(n.Match, p.path) || (p.isOpenEnded && strings.HasPrefix(strings.ToLower(n.Path), canonical(p.path)))
+func (n namedPath) mayGet(p *privatePath) bool {
+	return n.stem.maySpell(p.folder) || (p.isOpenEnded && strings.HasPrefix(n.stem.path, p.folder[:len(p.folder)-1]))
 }
 
-// isAbove reports whether a match also has other paths than the spellings of a private path.
-func (n namedPath) isAbove(p privatePath) bool { return !n.Exact && spelledRest(n.Path, p.path) != "" }
+// privatePathsOf returns the paths that the rules of the route for "/" refuse, sorted.
+func privatePathsOf(rules []rule) (paths []privatePath) {
+	isOpenEnded := map[string]bool{}
+	for _, r := range slices.Backward(rules) { // A shield precedes the refusal of its spellings, and knows more.
+		for _, refusal := range r.spellings {
+			isOpenEnded[refusal.spellingsOf()] = false
+		}
+		if r.isShield() {
+			isOpenEnded[r.path()] = r.matches[0].uri.prefix != "" && !strings.HasSuffix(r.path(), "/")
+		}
+	}
+	for _, path := range slices.Sorted(maps.Keys(isOpenEnded)) {
+		if folder := folderOf(path); folder != "/" { // A path such as "//" has no spellings, and keeps its shield.
+			paths = append(paths, privatePath{path: path, folder: folder, isOpenEnded: isOpenEnded[path]})
+		}
+	}
+	return paths
+}
 
-// rivalFor returns the route because of which a private path of the route for "/" is shared, or zero. Of several
-// routes, it returns the first by name. The caller holds the lock.
-func (d *Directory) rivalFor(p privatePath, root outerRoute) (first oda.Key) {
+// sharedPaths returns those private paths of the route for "/" that have a rival. The caller holds the lock.
+func (d *Directory) sharedPaths(rules []rule, root outerRoute) []privatePath {
+	paths := privatePathsOf(rules)
 	for name, s := range d.routes {
 		if name == nameOf(root.owner) || !s.binding.IsFor(root.Gateway) {
 			continue
 		}
-		isSibling := name.Namespace == root.owner.Namespace
-		shares := func(n namedPath) bool { return n.mayGet(p) && !d.refusesToo(s, n, p, root.target, isSibling) }
-		if !slices.ContainsFunc(s.named, shares) {
-			continue
-		}
 		rival := cmp.Or(s.owner, oda.Key{Kind: KindVirtualService, Namespace: name.Namespace, Name: name.Name})
-		if first == (oda.Key{}) || rival.String() < first.String() {
-			first = rival
+		for i := range paths {
+			p := &paths[i]
+			shares := func(n namedPath) bool { return n.mayGet(p) && !d.refusesToo(rival, n, p.path, root) }
+			if slices.ContainsFunc(s.named, shares) && (p.rival == oda.Key{} || rival.String() < p.rival.String()) {
+				p.rival = rival
+			}
 		}
 	}
-	return first
+	return slices.DeleteFunc(paths, func(p privatePath) bool { return p.rival == oda.Key{} })
 }
 
-// refusesToo reports whether a match of a VirtualService must not serve the private path of a Service and port either.
-// Such a match loses nothing to a refusal. The caller holds the lock.
-func (d *Directory) refusesToo(s virtualService, n namedPath, p privatePath, protected string, isSibling bool) bool {
-	owner := d.apis[s.owner]
+// refusesToo reports whether a match of another route must not serve a private path of the route for "/" either. Such
+// a match loses nothing to a refusal. The caller holds the lock.
+func (d *Directory) refusesToo(other oda.Key, n namedPath, private string, root outerRoute) bool {
+	a := d.apis[other]
+	isAbove := !n.Exact && spelledRest(n.Path, private) != ""
 	switch {
-	case owner != nil && owner.isInternal:
+	case a != nil && a.isInternal:
 		return true // The VirtualService is about to be deleted.
-	case !isSibling:
+	case other.Namespace != root.owner.Namespace:
 		return false
-	case owner != nil && owner.isClosed:
-		hasSameTarget := target(owner.Implementation, owner.Port) == protected
-		return hasSameTarget && (s.route().Path == p.path || n.isAbove(p))
+	case a != nil && a.isClosed:
+		isItself := d.virtualServiceOf(other).route().Path == private
+		return target(a.Implementation, a.Port) == root.target && (isItself || isAbove)
 	}
-	return n.target == protected && n.isAbove(p)
+	return n.target == root.target && isAbove
 }
 
 // ShieldedNamespaces returns the namespaces whose deployed refusals depend on a VirtualService with one of the

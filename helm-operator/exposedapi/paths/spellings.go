@@ -77,15 +77,27 @@ func (m match) refusesSpellingsOf(private string) bool {
 }
 
 // maySpell is a cheap test that never misses a match which gets a spelling of a private path, or of a path below it.
-func maySpell(m oda.Match, private string) bool {
+func maySpell(m oda.Match, private string) bool { return stemOf(m).maySpell(folderOf(private)) }
+
+// folderOf returns the canonical form of a path with a final slash.
+func folderOf(path string) string { return strings.TrimSuffix(canonical(path), "/") + "/" }
+
+// stem is the canonical beginning of the requests of a match. If isWhole is true, no further segment follows.
+type stem struct {
+	path    string
+	isWhole bool
+}
+
+func stemOf(m oda.Match) stem {
 	path, _, hasParameters := strings.Cut(m.Path, ";")
-	path = canonical(path)
-	private = strings.TrimSuffix(canonical(private), "/")
 	if m.Exact && !hasParameters {
-		return strings.HasPrefix(path+"/", private+"/")
+		return stem{canonical(path) + "/", true}
 	}
-	beforeEscape := strings.TrimSuffix(strings.TrimSuffix(path, "%2"), "%")
-	return strings.HasPrefix(path, private+"/") || strings.HasPrefix(private+"/", beforeEscape)
+	return stem{path: strings.TrimSuffix(strings.TrimSuffix(canonical(path), "%2"), "%")} // "%2F" may be incomplete.
+}
+
+func (s stem) maySpell(folder string) bool {
+	return strings.HasPrefix(s.path, folder) || (!s.isWhole && strings.HasPrefix(folder, s.path))
 }
 
 // withSpellings gives each rule of a VirtualService the refusals that it needs, and keeps those that it has. missing
