@@ -28,7 +28,7 @@ func (s virtualService) asOuter() outerRoute { return outerRoute{s.route(), s.ow
 type Corrections struct {
 	// RefreshCopies replaces the copies with those that a deployment would render. Only this correction opens a path.
 	RefreshCopies bool
-	// Restrict keeps all requests from closed and internal APIs, and keeps the refusals of "/" from hiding other routes.
+	// Restrict keeps all requests from closed and internal APIs, and keeps the refusals of "/" from hiding routes.
 	Restrict bool
 	// Forbids, unless it is nil, reports whether the rules that lead to a Service must go.
 	Forbids func(service string) bool

@@ -34,25 +34,22 @@ func (d *Directory) withMasks(rules []rule, root outerRoute) ([]rule, *Obstacle)
 	}
 	rules = slices.DeleteFunc(rules, rule.isBarrier)
 	shared := d.sharedPaths(rules, root)
-	isShared := func(path string) bool {
-		return slices.ContainsFunc(shared, func(p privatePath) bool { return p.path == path })
+	isReplaced := func(r rule) bool {
+		refuses := func(p privatePath) bool { return r.spellingsOf() == p.path || (r.path() == p.path && r.isShield()) }
+		return slices.ContainsFunc(shared, refuses)
 	}
-	isReplaced := func(r rule) bool { return r.isShield() && isShared(r.path()) }
-	var masked []rule
-	for _, r := range rules {
-		if isReplaced(r) {
+	masked := slices.DeleteFunc(slices.Clone(rules), isReplaced)
+	for i, r := range masked {
+		if len(shared) == 0 || !d.needsMask(r, root) {
 			continue
 		}
-		if len(shared) > 0 && d.needsMask(r, root) {
-			refusals := slices.Clone(r.spellings)
-			var obstacle *Obstacle
-			if r, obstacle = r.masking(shared); obstacle != nil {
-				at := slices.IndexFunc(rules, func(r rule) bool { return isReplaced(r) || d.needsMask(r, root) })
-				return slices.Insert(rules, at, barrier), obstacle
-			}
-			r.spellings = slices.DeleteFunc(refusals, func(refusal rule) bool { return isShared(refusal.spellingsOf()) })
+		withMask, obstacle := r.masking(shared)
+		if obstacle != nil {
+			at := slices.IndexFunc(rules, func(r rule) bool { return isReplaced(r) || d.needsMask(r, root) })
+			return slices.Insert(rules, at, barrier), obstacle
 		}
-		masked = append(masked, r)
+		withMask.spellings = slices.DeleteFunc(slices.Clone(r.spellings), isReplaced)
+		masked[i] = withMask
 	}
 	return masked, nil
 }

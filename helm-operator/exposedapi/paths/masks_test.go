@@ -157,7 +157,8 @@ func TestAMaskHasTheSpellingsOfARefusal(t *testing.T) {
 func TestManyLongPrivatePathsLeaveTheRootOpen(t *testing.T) {
 	s, _ := shieldedSite(t, "")
 	s.apply(t, longPrivateAPIs(30)...)
-	s.apply(t, openAPI("b", "report", "/sales/report", "two"), openAPI("a", "r1", "/r1-productcatalogmanagement", "one"))
+	s.apply(t, openAPI("b", "report", "/sales/report", "two"))
+	s.apply(t, openAPI("a", "r1", "/r1-productcatalogmanagement", "one"))
 	s.requireNoLeak(t)
 	assert.Equal(t, "a/one", s.answer("/x"))
 	assert.Equal(t, "b/two", s.answer("/sales/report"))
@@ -231,7 +232,8 @@ func TestAUsersRulesInTheRootPublishNoSharedPath(t *testing.T) {
 	s, root := shieldedSite(t, "")
 	added := rulesIn(newVirtualService(t, `{http: [
 		{match: [{uri: {prefix: /sales/gone}}], directResponse: {status: 410}},
-		{match: [{uri: {regex: '/old/.*'}}], rewrite: {uri: /}, route: [{destination: {host: two, port: {number: 80}}}]},
+		{match: [{uri: {regex: '/old/.*'}}], rewrite: {uri: /},
+			route: [{destination: {host: two, port: {number: 80}}}]},
 		{match: [{uri: {regex: '/s.*'}}], route: [{destination: {host: one, port: {number: 80}}}]},
 		{match: [{uri: {prefix: /Sa}}], route: [{destination: {host: one, port: {number: 80}}}]}]}`))
 	s.edit(t, root.Key, func(rules []any) []any { return slices.Insert(rules, 1, added...) })

@@ -44,8 +44,8 @@ func takes(matches []oda.Match, path string) bool {
 func (r rule) isShield() bool {
 	hasStatus := r.status == http.StatusNotFound || r.status == http.StatusServiceUnavailable
 	isOther := func(m match) bool { return len(m.fields) != 1 || !strings.HasPrefix(m.literal().Path, r.path()) }
-	hasPrefix := r.matches[len(r.matches)-1].uri.prefix != ""
-	return hasStatus && len(r.path()) > 1 && hasPrefix && !slices.ContainsFunc(r.matches, isOther)
+	hasPaths := len(r.path()) > 1 && r.matches[len(r.matches)-1].uri.prefix != ""
+	return hasStatus && hasPaths && !slices.ContainsFunc(r.matches, isOther)
 }
 
 // migrateShields reads the shields that 0.8.0 and earlier versions have stored in the route for "/". Those shields left

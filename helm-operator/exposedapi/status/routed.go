@@ -57,11 +57,11 @@ func sharedPort(in Input) string {
 	if in.Shorter == nil {
 		return ""
 	}
-	shorter := fmt.Sprintf(" The shorter route for %s of %s leads to the same Service and port, so another spelling of "+
-		"this API's path may reach the Service.", in.Shorter.Path, in.Shorter.Owner)
+	shorter := fmt.Sprintf(" The shorter route for %s of %s leads to the same Service and port, so another "+
+		"spelling of this API's path may reach the Service.", in.Shorter.Path, in.Shorter.Owner)
 	if in.Shorter.IsMasked {
-		shorter += fmt.Sprintf(" In that route, this API's path is masked, because another route overlaps with the path: "+
-			"the Service gets such requests with the path %s.", paths.MaskedPath)
+		shorter += fmt.Sprintf(" In that route, this API's path is masked, because another route overlaps "+
+			"with the path. The Service gets the masked requests with the path %s.", paths.MaskedPath)
 	}
 	return shorter + " Only a Service or port of its own protects this API fully."
 }
@@ -74,8 +74,8 @@ func closed(in Input) *finding {
 	case isDeployed && why != "":
 		return refusal(oda.ReasonNotEnforced, "%s", why)
 	case in.Barrier != nil:
-		return refusal(oda.ReasonPathConflict, "%s While the API is paused or has an ignore-drift rule, its route keeps "+
-			"the rules for former closed or internal paths. Remove those rules from VirtualService %s/%s too.",
+		return refusal(oda.ReasonPathConflict, "%s While the API is paused or has an ignore-drift rule, its route "+
+			"keeps the rules for former closed or internal paths. Remove those rules from VirtualService %s/%s too.",
 			WhyUnmasked(*in.Barrier), in.API.Namespace, in.API.Name)
 	case isDeployed && in.Obstacle != nil:
 		return refusal(oda.ReasonPathConflict, "%s", WhyUnmasked(*in.Obstacle))
@@ -89,10 +89,11 @@ func closed(in Input) *finding {
 
 // WhyUnmasked returns the message of an API for "/" that is closed because it cannot mask a private path.
 func WhyUnmasked(o paths.Obstacle) string {
-	cause, otherRemedy := "the expression for all such paths would exceed Istio's limit of 1,024 bytes",
-		"change the other route"
+	cause := "the expression for all such paths would exceed Istio's limit of 1,024 bytes"
+	otherRemedy := "change the other route"
 	if o.IsRewritten {
-		cause, otherRemedy = "its rule already rewrites the path", "remove that rewrite"
+		cause = "its rule already rewrites the path"
+		otherRemedy = "remove that rewrite"
 	}
 	return fmt.Sprintf("The API is closed and responds with 503. A closed or internal API has the path %s and the "+
 		"same Service and port, and %s overlaps with that path. The route for / must therefore mask the path, but %s. "+
