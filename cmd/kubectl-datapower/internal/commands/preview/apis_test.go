@@ -37,7 +37,7 @@ func usersRoute(match string) string {
 
 func TestRenderMasksOnlyASharedPath(t *testing.T) {
 	site := apiAt("site", "/") + apiAt("admin", "/admin, segment: managementFunction")
-	for match, isMasked := range map[string]bool{"{uri: {prefix: /admin/help}}": true, "{method: {exact: PUT}}": false} {
+	for match, isMasked := range map[string]bool{"{uri: {prefix: /admin/a}}": true, "{method: {exact: PUT}}": false} {
 		u := offline(t, Files{"a.yaml": site + usersRoute(match)})
 		require.NoError(t, u.Run("lint", "--strict", "a.yaml"))
 		require.NoError(t, u.Run("render", "--local", "-f", "a.yaml"))
@@ -51,7 +51,8 @@ func TestRenderMasksOnlyASharedPath(t *testing.T) {
 func TestRenderAndLintReportAClosedRoot(t *testing.T) {
 	var long string
 	for i := range 30 {
-		long += apiAt(fmt.Sprint("roles", i), fmt.Sprintf("/tmf-api/partyRoleManagement%d/v4, segment: securityFunction", i))
+		fields := fmt.Sprintf("/tmf-api/partyRoleManagement%d/v4, segment: securityFunction", i)
+		long += apiAt(fmt.Sprint("roles", i), fields)
 	}
 	const edited = `{apiVersion: networking.istio.io/v1, kind: VirtualService, metadata: {name: site, ownerReferences: [
   {apiVersion: oda.tmforum.org/v1, kind: ExposedAPI, name: site, controller: true}]},
