@@ -19,6 +19,8 @@ type BlockedError struct {
 	Message string
 	// Waits is true when the operator only has to wait. Then no event is recorded.
 	Waits bool
+	// MissingSecrets names the Secrets that do not exist, or that lack a required key.
+	MissingSecrets []string
 }
 
 // Error implements error.

@@ -21,11 +21,23 @@ func (c *Cache) contentsOf(ctx context.Context, in Inputs) (map[kind.Reference]k
 		return nil, err
 	}
 	uses := append(v1beta3.AllReferences(in.Service), generatedReferences(in.Service, in.Offline)...)
-	faults := missingKeys(uses, contents)
-	if len(faults) > 0 {
-		return nil, unusableError(strings.Join(firstFindings(faults), "; "))
+	if missing := missingKeys(uses, contents); len(missing) > 0 {
+		return nil, missingError(datapower.ReasonReferenceUnusable, missing, missingKey)
 	}
 	return contents, nil
+}
+
+// missingError returns the error for the references whose object or key is missing.
+func missingError(reason string, refs []v1beta3.Reference, describe func(v1beta3.Reference) string) error {
+	var messages, secrets []string
+	for _, ref := range refs {
+		messages = append(messages, describe(ref))
+		if ref.Kind == v1beta3.KindSecret {
+			secrets = append(secrets, ref.Name)
+		}
+	}
+	message := strings.Join(firstFindings(messages), "; ")
+	return &kind.BlockedError{Reason: reason, Message: message, MissingSecrets: secrets}
 }
 
 func unusableError(message string) error {
@@ -57,7 +69,7 @@ func (c *Cache) readContents(
 	known := c.contents
 	c.contents = map[kind.Reference]*kind.Content{}
 	var total, read revision.InputSize
-	var missing []string
+	var missing []v1beta3.Reference
 	for _, ref := range refs {
 		object := Reference(ref.Kind, ref.Name)
 		content, err := in.Cluster.Content(ctx, object, svc.Namespace)
@@ -69,7 +81,7 @@ func (c *Cache) readContents(
 		if content != nil {
 			contents[object], size.Keys, size.Bytes = *content, content.Keys, content.Size
 		} else if !ref.Optional {
-			missing = append(missing, fmt.Sprintf("%s %q not found (%s)", ref.Kind, ref.Name, ref.Path))
+			missing = append(missing, ref)
 		}
 		if content == nil || content != known[object] { // This object was read from the API server.
 			read.Add(size)
@@ -87,8 +99,7 @@ func (c *Cache) readContents(
 		}
 	}
 	if len(missing) > 0 {
-		message := strings.Join(missing, "; ")
-		return nil, &kind.BlockedError{Reason: datapower.ReasonReferenceNotFound, Message: message}
+		return nil, missingError(datapower.ReasonReferenceNotFound, missing, missingObject)
 	}
 	return contents, nil
 }
@@ -108,18 +119,21 @@ func generatedReferences(svc *v1beta3.DataPowerService, offline bool) (refs []v1
 }
 
 // missingKeys lists the referenced objects that lack a required key.
-func missingKeys(refs []v1beta3.Reference, contents map[kind.Reference]kind.Content) []string {
-	var out []string
+func missingKeys(refs []v1beta3.Reference, contents map[kind.Reference]kind.Content) (out []v1beta3.Reference) {
 	for _, ref := range refs {
 		content := contents[Reference(ref.Kind, ref.Name)]
 		if ref.Key == "" || ref.Optional || content.KeyNames == nil { // The assembly then finds a missing key.
 			continue
 		}
 		if !content.KeyNames.Has(ref.Key) {
-			out = append(out, missingKey(ref))
+			out = append(out, ref)
 		}
 	}
 	return out
+}
+
+func missingObject(ref v1beta3.Reference) string {
+	return fmt.Sprintf("%s %q not found (%s)", ref.Kind, ref.Name, ref.Path)
 }
 
 func missingKey(ref v1beta3.Reference) string {

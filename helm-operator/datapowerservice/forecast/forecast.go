@@ -52,6 +52,8 @@ type Forecast struct {
 	Move *move.Result `json:"-"`
 	// Unchecked names what the user may not read.
 	Unchecked []string `json:"-"`
+	// MissingSecrets is [kind.BlockedError.MissingSecrets].
+	MissingSecrets []string `json:"-"`
 }
 
 // lacksPermission matches the refusal of Kubernetes' authorizer. A policy's refusal has the same status code.
@@ -60,7 +62,10 @@ var lacksPermission = regexp.MustCompile(`User ".*" cannot \w+ resource "`)
 // OfError returns the forecast for a step that has failed. service is nil unless the API server takes the service.
 func OfError(err error, service *v1beta3.DataPowerService) Forecast {
 	out := Forecast{Effect: Unknown, Cause: err.Error()}
-	_, isUnusable := errors.AsType[*kind.BlockedError](err)
+	blocked, isUnusable := errors.AsType[*kind.BlockedError](err)
+	if isUnusable {
+		out.MissingSecrets = blocked.MissingSecrets
+	}
 	isRefused := isUnusable || apply.Refused(err)
 	if isRefused && !lacksPermission.MatchString(err.Error()) {
 		out.Effect = Refused

@@ -6,6 +6,7 @@ package largeinputs_test
 
 import (
 	"fmt"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -52,8 +53,7 @@ func BenchmarkLint(b *testing.B) {
 	}
 }
 
-// BenchmarkDeploy times the whole deployment of one edited script. Its peers are kubectl diff with kubectl apply, and
-// the deploy.sh of 0.7.0.
+// BenchmarkDeploy times the whole deployment of one edited script. Its peer is kubectl diff with kubectl apply.
 func BenchmarkDeploy(b *testing.B) {
 	site := wholeoperator.Start(b)
 	for _, shape := range []projectShape{
@@ -66,26 +66,36 @@ func BenchmarkDeploy(b *testing.B) {
 		b.Run(shape.name, func(b *testing.B) {
 			e := site.In(b, shape.name)
 			p := newProject(b, shape, guide.PathVariable(e), "KUBECONFIG="+e.Kubeconfig, "KUBECACHEDIR="+b.TempDir())
-			p.write("shop/old.sh", env.ReadFile(b, env.File(b, "test/weekly/guides/manual/testdata/deploy-0.7.0.sh")))
-			p.edit("old.sh", "server_side=false", fmt.Sprint("server_side=", shape.isServerSide))
 			namespace := " -n " + e.Namespace
 			flags := fmt.Sprintf(" -k shop%s --server-side=%t", namespace, shape.isServerSide)
 			const edit = "echo '// An edit.' >>shop/domains/shop/scripts/hello.js; "
 			p.cpuTime("shop/create-secrets.sh" + namespace + " && shop/deploy.sh" + namespace +
 				" && kubectl diff" + flags) // kubectl fills its cache.
-			var own, script, peer time.Duration
+			ownSteps := edit + "shop/deploy.sh" + namespace
+			peerSteps := edit + "kubectl diff" + flags + "; kubectl apply" + flags
+			var own, peer time.Duration
 			for b.Loop() {
-				own += p.cpuTime(edit + "shop/deploy.sh" + namespace)
-				script += p.cpuTime(edit + "sh shop/old.sh" + namespace)
+				own += p.cpuTime(ownSteps)
 			}
+			b.ReportMetric(p.roundTrips(e, ownSteps), "round-trips")
 			for range b.N { // These rounds come last, because they leave ConfigMaps that deploy.sh would delete.
-				peer += p.cpuTime(edit + "kubectl diff" + flags + "; kubectl apply" + flags)
+				peer += p.cpuTime(peerSteps)
 			}
+			b.ReportMetric(p.roundTrips(e, peerSteps), "kubectl-round-trips")
 			report(b, own, peer)
-			b.ReportMetric(script.Seconds()/float64(b.N), "script-cpu-s")
-			b.ReportMetric(own.Seconds()/script.Seconds(), "script-ratio")
 		})
 	}
+}
+
+// roundTrips counts the sequential round trips of a command, including its polls.
+func (p project) roundTrips(e *env.Env, command string) float64 {
+	network := &env.SlowNetwork{Delay: 200 * time.Millisecond}
+	kubeconfig := e.InterceptAs(e.Config, func(w http.ResponseWriter, r *http.Request, apiServer http.Handler) {
+		network.Before(apiServer).ServeHTTP(w, r)
+	})
+	p.cpuTime("export KUBECONFIG=" + kubeconfig + "; " + command)
+	_, roundTrips := network.Counts()
+	return float64(roundTrips)
 }
 
 func report(b *testing.B, own, peer time.Duration) {

@@ -140,6 +140,7 @@ func Rollout(number int, complete bool) *v1beta1.DataPowerRollout {
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: "prod", Name: fmt.Sprintf("gw-%d", number),
 			CreationTimestamp: Before(time.Hour / time.Duration(number)),
+			Labels:            map[string]string{datapower.ServiceLabel: "gw"},
 			OwnerReferences: []metav1.OwnerReference{
 				*metav1.NewControllerRef(Service(), v1beta3.GroupVersion.WithKind("DataPowerService")),
 			},

@@ -164,7 +164,7 @@ func checkRollout(t *testing.T, u *user) {
 	spec, err := json.Marshal(service.Spec)
 	require.NoError(t, err)
 	rollout := &v1beta1.DataPowerRollout{ObjectMeta: metav1.ObjectMeta{
-		Namespace: "default", Name: "shop-1",
+		Namespace: "default", Name: "shop-1", Labels: map[string]string{datapower.ServiceLabel: "shop"},
 		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(service, v1beta3.GroupVersion.WithKind("DataPowerService"))},
 		Annotations:     map[string]string{datapower.RevisionAnnotation: "1", datapower.ServiceSpecAnnotation: string(spec)},
 	}, Spec: v1beta1.DataPowerRolloutSpec{NextPartition: 1}}

@@ -49,7 +49,8 @@ func ReadRollouts(
 	ctx context.Context, c cli.Clients, service *v1beta3.DataPowerService,
 ) ([]v1beta1.DataPowerRollout, error) {
 	list := &v1beta1.DataPowerRolloutList{}
-	if err := c.Objects.List(ctx, list, client.InNamespace(c.Namespace)); err != nil {
+	ofService := client.MatchingLabels{datapower.ServiceLabel: service.Name}
+	if err := c.Objects.List(ctx, list, client.InNamespace(c.Namespace), ofService); err != nil {
 		return nil, fmt.Errorf("list DataPowerRollouts in %s: %w", c.Namespace, err)
 	}
 	return rolloutstate.History(service, list.Items), nil

@@ -5,6 +5,7 @@ package deploy
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -18,18 +19,36 @@ import (
 	cmdutil "k8s.io/kubectl/pkg/cmd/util"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/preview"
 )
 
 // This file applies objects with kubectl's own code, so that kubectl apply and this command can take turns.
 
-// apply applies the objects in the order of the build. It stops at the first failure, so a service never gets the name
-// of a ConfigMap that the API server has refused.
-func (t target) apply(live configMaps) error {
+// stages divides the objects that precede the service. The inputs come last, because an input with a fixed name starts
+// a rollout. titles is [preview.FolderPlan.Others]. Each stage has the order of the build.
+func (t target) stages(titles []string) (namespaces, others, inputs []object) {
+	for _, o := range t.objects {
+		switch {
+		case o == t.service:
+		case o.GetAPIVersion() == "v1" && o.GetKind() == "Namespace":
+			namespaces = append(namespaces, o)
+		case slices.Contains(titles, preview.Title(o.Unstructured)):
+			others = append(others, o)
+		default:
+			inputs = append(inputs, o)
+		}
+	}
+	return namespaces, others, inputs
+}
+
+// apply stops at the first failure, so a service never gets the name of a ConfigMap that the API server has refused.
+// live may be nil.
+func (t target) apply(live configMaps, objects []object) error {
 	kubectl, err := t.kubectlApply(t.options.IOStreams, "none")
 	if err != nil {
 		return err
 	}
-	for _, o := range t.objects {
+	for _, o := range objects {
 		if live.hasContentOf(o) && wasAppliedAs(live[o.GetName()], o, kubectl) {
 			fmt.Fprintf(t.options.Out, "configmap/%s unchanged\n", o.GetName())
 			continue

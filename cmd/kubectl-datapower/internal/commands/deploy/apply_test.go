@@ -83,11 +83,11 @@ func TestAFailedApplyQuotesNoObject(t *testing.T) {
 		flags := genericclioptions.NewConfigFlags(false)
 		flags.KubeConfig = new(os.DevNull)
 		flags.APIServer = &server.URL
-		to := target{Config: &rest.Config{Host: server.URL}, objects: []object{secret}}
+		to := target{Config: &rest.Config{Host: server.URL}}
 		to.options.IOStreams = genericiooptions.NewTestIOStreamsDiscard()
 		to.options.Target.Flags = flags
 
-		err := to.apply(nil)
+		err := to.apply(nil, []object{secret})
 		assert.EqualError(t, err, "the API server refuses Secret prod/keys: "+want)
 	}
 }

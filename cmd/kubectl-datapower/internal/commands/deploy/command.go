@@ -20,6 +20,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/preview"
 )
 
 const (
@@ -36,6 +37,10 @@ type request struct {
 	script                 string
 	isServerSide, isStrict bool
 	timeout                time.Duration
+	// operatorNamespace may be empty.
+	operatorNamespace string
+	// appliesOthersFirst is true if the objects that the plan does not check may be applied before the plan has passed.
+	appliesOthersFirst bool
 	// promotes is true if the command approves a change that an earlier run has applied.
 	promotes bool
 
@@ -75,6 +80,9 @@ and prunes.`,
 	cmd.Flags().BoolVar(&r.isServerSide, "server-side", false,
 		"apply on the server, for ConfigMaps that are too large for a plain apply")
 	cmd.Flags().BoolVar(&r.promotes, "promote", false, "apply nothing, and promote the folder's change when it soaks")
+	cmd.Flags().BoolVar(&r.appliesOthersFirst, "others-first", false,
+		"if a Secret or key is missing, first apply the objects that plan does not check, such as an ExternalSecret")
+	preview.BindOperatorNamespace(cmd, &r.operatorNamespace)
 	cmd.Flags().BoolVar(&r.isStrict, "strict", true, "fail on the warnings of lint too")
 	cmd.Flags().DurationVar(&r.timeout, "timeout", defaultTimeout,
 		"fail if the rollout takes longer, without the time of a soak; 0 means no limit")

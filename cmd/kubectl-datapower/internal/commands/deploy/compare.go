@@ -23,6 +23,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/ownership"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/preview"
 )
 
 // This file compares built objects with live ones. A hash in a name proves nothing, because anyone can edit the data.
@@ -78,7 +79,7 @@ func (t target) compare(ctx context.Context, objects []object) (found comparison
 		}
 		live, err := t.readUnchanged(ctx, dryRun, o)
 		if live == nil {
-			return comparison{changed: cli.OneLine(o.GetKind() + " " + o.GetName())}, err
+			return comparison{changed: cli.OneLine(preview.Title(o.Unstructured))}, err
 		}
 		found.leftovers = append(found.leftovers, ownership.Leftovers(live, o.Unstructured)...)
 	}

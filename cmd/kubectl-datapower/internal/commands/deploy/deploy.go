@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"runtime/debug"
+	"slices"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
@@ -27,17 +28,22 @@ type deployment struct {
 
 	// lint sets these fields.
 	checkout checkout
-	built    []manifest.Object
 	project  project
+	planner  preview.FolderPlanner
+	target   target
 
 	// checkGuards sets these fields.
-	target target
 	record record
 	// stable is the result of [target.readStable]. It is empty if no rule has needed it.
 	stable string
 	// recordsNothing is true for an older commit that passes because it changes no object. Such a run applies and
 	// records nothing, but it still promotes, and deletes the old ConfigMaps.
 	recordsNothing bool
+
+	// plan sets others, which is [preview.FolderPlan.Others].
+	others []string
+	// applyEarly sets early, which names the objects that were applied before the record was written.
+	early []string
 
 	// begin sets outdated, which has the older versions of the folder's ConfigMaps.
 	outdated []string
@@ -75,7 +81,7 @@ func (d *deployment) run(ctx context.Context) error {
 
 // collectLessOften trades memory for CPU time. Near the soft limit, Go collects garbage as often as needed.
 func collectLessOften() {
-	const percent, softLimit = 400, 512 << 20
+	const percent, softLimit = 400, 192 << 20
 	if os.Getenv("GOGC")+os.Getenv("GOMEMLIMIT") == "" {
 		debug.SetGCPercent(percent)
 		debug.SetMemoryLimit(softLimit)
@@ -90,24 +96,42 @@ func (d *deployment) lint(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	d.built, err = lint.Folder(d.Options, d.folder, d.isStrict)
+	built, err := lint.Build(d.Options, d.folder)
 	if err != nil {
 		return err
 	}
-	d.project, err = findProject(ctx, d.request, d.built)
+	d.project, err = findProject(ctx, d.request, built)
 	if err != nil {
 		return err
 	}
 	d.checkout.isDirty = d.checkout.hasEdits(ctx, d.folder, d.project.home())
-	return nil
-}
-
-// checkGuards connects to the cluster, and checks the folder and the commit against the record.
-func (d *deployment) checkGuards(ctx context.Context) (err error) {
-	d.target, err = newTarget(d.Options, d.built, d.project, d.isServerSide)
+	clients, err := connect(d.Options, d.project)
 	if err != nil {
 		return err
 	}
+	if err := d.lintForSite(ctx, clients, built); err != nil {
+		return err
+	}
+	d.target, err = newTarget(d.Options, clients, built, d.project, d.isServerSide)
+	return err
+}
+
+// lintForSite lints the folder with the chart values that the plan uses.
+func (d *deployment) lintForSite(ctx context.Context, c cli.Clients, built []manifest.Object) (err error) {
+	folder := preview.Folder{Objects: built, IsServerSide: d.isServerSide, OperatorNamespace: d.operatorNamespace}
+	d.planner, err = preview.NewFolderPlanner(ctx, d.Options, c, folder)
+	if err != nil {
+		return err
+	}
+	err = lint.Folder(d.Options, d.planner.Chart(), d.folder, built, d.isStrict)
+	if cause := d.planner.WhyDefaults(); cause != "" && errors.Is(err, lint.ErrFindings) {
+		return fmt.Errorf("%w. They were checked with the default chart values, because %s", err, cause)
+	}
+	return err
+}
+
+// checkGuards checks the folder and the commit against the record.
+func (d *deployment) checkGuards(ctx context.Context) (err error) {
 	d.record, err = d.target.readRecord(ctx)
 	if err != nil {
 		return err
@@ -129,11 +153,22 @@ func (d *deployment) plan(ctx context.Context) error {
 	if err := d.checkGuards(ctx); err != nil {
 		return err
 	}
-	effect, err := preview.PlanOfFiles(ctx, d.Options, d.target.Clients, d.built, d.isServerSide)
+	plan, err := d.planner.Plan(ctx)
 	if err != nil {
 		return err
 	}
-	return d.checkEffect(ctx, effect)
+	d.others = plan.Others
+	if d.awaitsOthers(plan) && d.appliesOthersFirst {
+		plan, err = d.planAfterOthers(ctx)
+		if err != nil {
+			return err
+		}
+	}
+	plan.Print(d.Out)
+	if d.awaitsOthers(plan) {
+		return d.secretRefusal()
+	}
+	return d.checkEffect(ctx, plan.Effect)
 }
 
 func (d *deployment) checkEffect(ctx context.Context, effect string) error {
@@ -148,7 +183,7 @@ func (d *deployment) checkEffect(ctx context.Context, effect string) error {
 	case forecast.Blocked:
 		return d.blockedRefusal(ctx)
 	}
-	return fmt.Errorf("%w. Correct the cause that the plan names, and deploy again", ErrRefused)
+	return fmt.Errorf("%w. Correct the cause that the plan names, and deploy again", d.refused())
 }
 
 // begin notes the old ConfigMaps, and records the commit. It returns the project's live ConfigMaps.
@@ -165,10 +200,18 @@ func (d *deployment) begin(ctx context.Context) (configMaps, error) {
 	return live, d.recordStart(ctx)
 }
 
+// apply writes the record as early as it can, because that write fails if another deployment has begun.
 func (d *deployment) apply(ctx context.Context) error {
+	namespaces, others, inputs := d.target.stages(d.others)
+	if d.record.version == "" { // The record's namespace may not exist yet.
+		if err := d.applyEarly(namespaces); err != nil {
+			return err
+		}
+		namespaces = nil
+	}
 	live, err := d.begin(ctx)
 	if err != nil || d.recordsNothing { // An apply could only take back a deployment that has begun since the check.
-		return err
+		return d.withEarlyObjects(err)
 	}
-	return d.target.apply(live)
+	return d.target.apply(live, slices.Concat(namespaces, others, inputs, []object{d.target.service}))
 }

@@ -172,8 +172,8 @@ var (
 	remoteHost = regexp.MustCompile(`^(\[[^\]]*\]|[^/:]*)(:\d+/|[:/])`)
 )
 
-// pathOfRemote returns the part of a remote's address that is the same for HTTPS, SSH and a mirror, such as team/shop.
-// It never contains a login, because the address can have a token.
+// pathOfRemote returns the path of a remote's address, such as team/shop. The host is left out, because it differs for
+// a mirror. The result never contains a login, because the address can have a token.
 func pathOfRemote(address string) string {
 	path := remoteLogin.ReplaceAllString(address, "")
 	path, _, _ = strings.Cut(path, "?")

@@ -60,6 +60,26 @@ func TestAnotherRepositoryDiffersInOneValueAndMatchesInNone(t *testing.T) {
 	}
 }
 
+func TestTheAddressesOfOneRepositoryMatchForEachProtocol(t *testing.T) {
+	const azure = "https://team@dev.azure.com/team/gateways/_git/shop"
+	for _, c := range []struct {
+		a, b   string
+		isSame bool
+	}{
+		{azure, "git@ssh.dev.azure.com:v3/team/gateways/shop", true},
+		{azure, "https://team.visualstudio.com/gateways/_git/shop", true},
+		{"https://git.example/scm/team/shop.git", "ssh://git@git.example:7999/team/shop.git", true},
+		{azure, "git@ssh.dev.azure.com:v3/team/others/shop", false},
+		{azure, "https://dev.azure.com/team/gateways/_git/search", false},
+		{"git@git.example:team/shop", "git@git.example:other-team/shop", false},
+		{"git@git.example:team/shop", "git@git.example:team/shop/tools", false},
+	} {
+		a, b := repository{origin: pathOfRemote(c.a)}, repository{origin: pathOfRemote(c.b)}
+		assert.Equal(t, !c.isSame, a.isOtherThan(b), c)
+		assert.Equal(t, !c.isSame, b.isOtherThan(a), c)
+	}
+}
+
 func TestASuccessFillsInOnlyTheEmptyValuesOfTheRepository(t *testing.T) {
 	r := record{}.deployed(checkout{commit: monday, origin: "team/shop"})
 	r = r.deployed(checkout{commit: tuesday, repository: repository{monday, "fork/shop"}})

@@ -5,6 +5,7 @@ package deploy
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/releases"
 )
@@ -42,7 +43,18 @@ func (r repository) isOtherThan(other repository) bool {
 }
 
 func (r repository) matches(other repository) bool {
-	return match(r.firstCommit, other.firstCommit) || match(r.origin, other.origin)
+	return match(r.firstCommit, other.firstCommit) || isSameRemote(r.origin, other.origin)
+}
+
+// isSameRemote compares two results of [pathOfRemote]. Some hosts have a prefix for one protocol, such as scm at
+// Bitbucket and v3 at Azure DevOps. Azure DevOps also has the segment _git, but only for HTTPS.
+func isSameRemote(a, b string) bool {
+	if a == "" || b == "" {
+		return false
+	}
+	a = strings.ReplaceAll("/"+a, "/_git/", "/")
+	b = strings.ReplaceAll("/"+b, "/_git/", "/")
+	return strings.HasSuffix(a, b) || strings.HasSuffix(b, a)
 }
 
 // differ and match are both false if a value is unknown.

@@ -208,7 +208,7 @@ func (d *deployment) writeRecord(ctx context.Context, entries map[string]string)
 			client.FieldOwner("kubectl-patch"))
 	}
 	if apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) {
-		return fmt.Errorf("%w of %s has begun: deploy again when it has ended", errOvertaken, d.target.key)
+		return d.overtakenError()
 	}
 	if err != nil {
 		return fmt.Errorf("write ConfigMap %s: %w", stored.Name, err)

@@ -23,7 +23,25 @@ func (d *deployment) outageRefusal() error {
 	intended := d.request
 	intended.allowsOutage = true
 	return fmt.Errorf("%w, because the plan has an outage. If the outage is intended, run:\n  %s",
+		d.refused(), d.commandFor(intended))
+}
+
+// secretRefusal is for a missing Secret or key that another object of the folder may provide.
+func (d *deployment) secretRefusal() error {
+	if d.appliesOthersFirst {
+		return fmt.Errorf("%w, because a Secret or key is still missing after %s. "+
+			"Read the status of the object that should provide it, correct the cause, and deploy again",
+			d.refused(), secretTimeout)
+	}
+	intended := d.request
+	intended.appliesOthersFirst = true
+	return fmt.Errorf("%w, because a Secret or key is missing. Correct its name in the service, or create it.\n"+
+		"If another object of the folder provides it, apply those objects first, and wait for the Secret:\n  %s",
 		ErrRefused, d.commandFor(intended))
+}
+
+func (d *deployment) overtakenError() error {
+	return fmt.Errorf("%w of %s has begun: deploy again when it has ended", errOvertaken, d.target.key)
 }
 
 // blockedRefusal does not advise an apply if the cluster already has the change, as in a repeated job.
@@ -35,10 +53,10 @@ func (d *deployment) blockedRefusal(ctx context.Context) error {
 		return fmt.Errorf("%w, because the rollout gate has already rejected this change. "+
 			"Correct the change, or take it back.\n"+
 			"If the cause was temporary, repeat the check, and wait for its result:\n  %s\n  %s",
-			ErrRefused, d.kubectl("datapower", "rollout", "retry", d.target.key.Name), d.commandFor(d.request))
+			d.refused(), d.kubectl("datapower", "rollout", "retry", d.target.key.Name), d.commandFor(d.request))
 	case isApplied:
 		return fmt.Errorf("%w, because the service already has this change, which is stopped. "+
-			"The status shows the next step:\n  %s", ErrRefused, status)
+			"The status shows the next step:\n  %s", d.refused(), status)
 	}
 	apply := d.kubectl("apply", "--kustomize", d.folder)
 	if d.isServerSide {
@@ -46,7 +64,7 @@ func (d *deployment) blockedRefusal(ctx context.Context) error {
 	}
 	return fmt.Errorf("%w. Correct the cause that the plan names.\n"+
 		"If the blocked change is intended, apply it by hand. The status then shows the next step:\n  %s\n  %s",
-		ErrRefused, apply, status)
+		d.refused(), apply, status)
 }
 
 func (d *deployment) methodRefusal() error {
@@ -94,13 +112,14 @@ func (d *deployment) replacedError(changed string) error {
 		"deploy again if the folder %s should run there", d.target.key, changed, d.folder)
 }
 
-// withApproval adds the command that promotes the folder's change. That command applies nothing, so it needs neither
-// of the variables that allow an apply.
+// withApproval adds the command that promotes the folder's change. That command applies nothing, so it needs none
+// of the settings that allow an apply.
 func (d *deployment) withApproval(soaking error) error {
 	approval := d.request
 	approval.promotes = true
 	approval.allowsOutage = false
 	approval.allowsOlder = false
+	approval.appliesOthersFirst = false
 	return fmt.Errorf("%w\nTo promote this change and finish the deployment, run this command in the same checkout:"+
 		"\n  %s", soaking, d.commandFor(approval))
 }
@@ -151,6 +170,7 @@ func (d *deployment) recordedAdvice(script string) string {
 	recorded := d.request
 	recorded.allowsOutage = false // The user has allowed these for another folder.
 	recorded.allowsOlder = false
+	recorded.appliesOthersFirst = false
 	home := manifest.RealPath(filepath.Dir(script))
 	recorded.folder = relativePath(".", filepath.Join(home, d.record.data[keyFolder]))
 	if !isFolder(recorded.folder) {
@@ -213,6 +233,12 @@ func (d *deployment) commandFor(r request) string {
 	}
 	if r.isServerSide {
 		arguments = append(arguments, "--server-side")
+	}
+	if r.appliesOthersFirst {
+		arguments = append(arguments, "--others-first")
+	}
+	if r.operatorNamespace != "" {
+		arguments = append(arguments, "--operator-namespace="+r.operatorNamespace)
 	}
 	if !r.isStrict {
 		arguments = append(arguments, "--strict=false")

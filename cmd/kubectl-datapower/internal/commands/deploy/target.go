@@ -43,16 +43,20 @@ type object struct {
 	mapping *meta.RESTMapping
 }
 
-// newTarget connects to the cluster. It fails for an object that names another namespace than the service, or whose
-// kind the cluster lacks.
-func newTarget(o cli.Options, built []manifest.Object, p project, isServerSide bool) (target, error) {
+// connect returns the clients for the namespace of the project's service.
+func connect(o cli.Options, p project) (cli.Clients, error) {
 	clients, err := o.Connect()
 	if err != nil {
-		return target{}, err
+		return cli.Clients{}, err
 	}
 	named := ptr.Deref(o.Target.Flags.Namespace, "")
 	clients.Namespace = cmp.Or(named, p.service.GetNamespace(), clients.Namespace)
-	t := target{Clients: clients, label: p.label, isServerSide: isServerSide, options: o}
+	return clients.Discover()
+}
+
+// newTarget fails for an object that names another namespace than the service, or whose kind the cluster lacks.
+func newTarget(o cli.Options, c cli.Clients, built []manifest.Object, p project, isServerSide bool) (target, error) {
+	t := target{Clients: c, label: p.label, isServerSide: isServerSide, options: o}
 	t.key = client.ObjectKey{Namespace: t.Namespace, Name: p.service.GetName()}
 	for _, file := range built {
 		placed, err := t.place(file)

@@ -3,6 +3,7 @@
 package lint
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -45,8 +46,7 @@ The exit code is 1 if there is an error.`,
 			if flags.Files = append(flags.Files, args...); len(flags.Paths()) == 0 {
 				flags.Files = []string{"."}
 			}
-			_, err := lintAndReport(o, flags, output, strict)
-			return err
+			return lintAndReport(o, flags, output, strict)
 		},
 	}
 	flags.Bind(cmd)
@@ -55,23 +55,54 @@ The exit code is 1 if there is an error.`,
 	return cmd
 }
 
-// Folder does what the command does for one kustomization, and returns the objects that the kustomization builds.
-func Folder(o cli.Options, folder string, strict bool) ([]manifest.Object, error) {
-	return lintAndReport(o, cli.FileFlags{Files: []string{folder}}, "", strict)
+// Build builds a kustomization for [Folder]. It reports a failure as the command does, because the findings about the
+// folder's files often name the cause.
+func Build(o cli.Options, folder string) ([]manifest.Object, error) {
+	built, err := manifest.Read(manifest.Sources{Files: []string{folder}})
+	if err != nil {
+		return nil, cmp.Or(lintAndReport(o, cli.FileFlags{Files: []string{folder}}, "", false), err)
+	}
+	return built, nil
 }
 
-// lintAndReport returns the objects of the kustomizations.
-func lintAndReport(o cli.Options, flags cli.FileFlags, output cli.Format, strict bool) ([]manifest.Object, error) {
+// Folder does what the command does for a kustomization that is already built. It changes no object.
+func Folder(o cli.Options, c *chart.Chart, folder string, built []manifest.Object, strict bool) error {
+	linter, err := New(c)
+	if err != nil {
+		return err
+	}
+	linter.checkRead(folder, nil)
+	linter.kustomization(folder, built)
+	return linter.conclude(o, "", strict)
+}
+
+func lintAndReport(o cli.Options, flags cli.FileFlags, output cli.Format, strict bool) error {
 	linter, err := runLint(o, flags)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	report, err := writeFindings(o, linter.Findings(), output)
+	return linter.conclude(o, output, strict)
+}
+
+// conclude prints the findings, and returns [ErrFindings] if the files do not pass.
+func (l *Linter) conclude(o cli.Options, output cli.Format, strict bool) error {
+	report, err := writeFindings(o, l.Findings(), output)
 	hasFailed := report.Errors > 0 || (strict && report.Warnings > 0)
 	if err == nil && hasFailed {
-		return nil, ErrFindings
+		return ErrFindings
 	}
-	return linter.built, err
+	return err
+}
+
+// checkRead checks the archives of a path, and reports the error of reading that path, which may be nil.
+func (l *Linter) checkRead(path string, err error) (hasFailed bool) {
+	for _, folder := range manifest.Folders(path) {
+		err = errors.Join(err, lintArchives(l, folder))
+	}
+	if err != nil {
+		l.Error(manifest.Locate(path, err), finding.InvalidFile, err.Error())
+	}
+	return err != nil
 }
 
 func writeFindings(o cli.Options, findings []Finding, output cli.Format) (Report, error) {
@@ -120,16 +151,11 @@ func runLint(o cli.Options, flags cli.FileFlags) (*Linter, error) {
 			continue
 		}
 		read, err := manifest.Read(manifest.Sources{Files: []string{path}, Recursive: flags.Recursive, Stdin: o.In})
-		for _, folder := range manifest.Folders(path) {
-			err = errors.Join(err, lintArchives(linter, folder))
-		}
-		if err != nil {
-			linter.Error(manifest.Locate(path, err), finding.InvalidFile, err.Error())
+		if linter.checkRead(path, err) {
 			checked++
 		}
 		if manifest.IsKustomization(path) { // two overlays have objects of the same names
 			checked += linter.kustomization(path, read)
-			linter.built = append(linter.built, read...)
 		} else {
 			objects = append(objects, read...)
 		}

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/importer"
@@ -179,8 +178,7 @@ func (l *Linter) keysAndSize(object manifest.Object) {
 	size := 0
 	for _, key := range slices.Sorted(maps.Keys(data)) {
 		size += len(data[key])
-		hasVariable := strings.Contains(key, "${") // Flux replaces the variable after the build.
-		if hasVariable || len(validation.IsConfigMapKey(key)) == 0 {
+		if manifest.IsValidKey(key) {
 			continue
 		}
 		at := object.Key(key, 0)
@@ -190,7 +188,11 @@ func (l *Linter) keysAndSize(object manifest.Object) {
 		if isInSubfolder && source >= 0 && !l.project.files[source].IsCommands() {
 			remedy = "to keep the subfolder, " + l.project.files[source].HowToKeepPath(key)
 		}
-		l.Error(at, RuleAdmission, fmt.Sprintf("the API server refuses the key %.260q of %s: %s", key, title, remedy))
+		subject := fmt.Sprintf("the key %.260q", key)
+		if object.GetKind() == v1beta3.KindSecret { // Kustomize takes a part of a password for a key if = is missing.
+			subject = "a key"
+		}
+		l.Error(at, RuleAdmission, fmt.Sprintf("the API server refuses %s of %s: %s", subject, title, remedy))
 	}
 	if size > corev1.MaxSecretSize {
 		l.Error(object.Field(""), finding.Limit, title+" is larger than 1 MiB: split it")

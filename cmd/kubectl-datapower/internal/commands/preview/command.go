@@ -131,6 +131,10 @@ func (p *Previewer) connect(ctx context.Context, o cli.Options, operator string)
 	if err != nil {
 		return err
 	}
+	clients, err = clients.Discover()
+	if err != nil {
+		return err
+	}
 	p.Client, p.Namespace, p.foreignCRD = clients.Objects, clients.Namespace, &sync.Map{}
 	if p.Capabilities, err = discovery.NewCapabilities(clients.Discovery).Get(); err != nil {
 		return fmt.Errorf("discover the APIs of the cluster: %w", err)

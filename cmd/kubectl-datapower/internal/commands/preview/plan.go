@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/cmd/internal/guard"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
@@ -42,12 +43,11 @@ type planner struct {
 	remarks *remarks
 }
 
-// newPlanner reads and checks the files, connects to the cluster, and loads the chart.
+// newPlanner reads the files, connects to the cluster, and loads the chart.
 func newPlanner(ctx context.Context, o cli.Options, flags planFlags) (p planner, err error) {
 	p = planner{
 		Previewer: Previewer{Warnings: io.Discard, applyFlags: flags.apply}, remarks: newRemarks(),
-		filesByKey: map[fileKey]*unstructured.Unstructured{}, inputs: &sync.Map{}, linting: &sync.Mutex{},
-		isMove: flags.isMove,
+		linting: &sync.Mutex{}, isMove: flags.isMove,
 	}
 	p.Files, err = readPlanned(flags, o.In)
 	if err != nil {
@@ -56,22 +56,34 @@ func newPlanner(ctx context.Context, o cli.Options, flags planFlags) (p planner,
 	if err := p.connect(ctx, o, flags.operator); err != nil {
 		return p, err
 	}
-	if err := p.checkKinds(); err != nil {
-		return p, err
-	}
 	if err := p.loadChart(flags.renderFlags); err != nil {
-		return p, err
-	}
-	p.objects = overlay{files: p.placedFiles(), cluster: &sharedLists{Client: p.Client}}
-	for _, file := range p.objects.files {
-		p.filesByKey[keyOf(file)] = file
-	}
-	p.newNamespaces = p.findNewNamespaces(ctx)
-	if err := p.tryChartValues(ctx); err != nil {
 		return p, err
 	}
 	p.guard, err = guard.New(p.Chart.Service)
 	return p, err
+}
+
+// begin checks the files, and returns the planner for one report. The planner has no object of an earlier report.
+func (p planner) begin(ctx context.Context) (planner, error) {
+	if err := p.checkKinds(); err != nil {
+		return p, err
+	}
+	p.remarks = p.remarks.clone()
+	p.inputs = &sync.Map{}
+	p.objects = overlay{files: p.placedFiles(), cluster: &sharedLists{Client: p.Client}}
+	p.filesByKey = map[fileKey]*unstructured.Unstructured{}
+	for _, file := range p.objects.files {
+		p.filesByKey[keyOf(file)] = file
+	}
+	p.newNamespaces = p.findNewNamespaces(ctx)
+	return p, p.tryChartValues(ctx)
+}
+
+// forOneService returns a planner that reads each object once.
+func (p planner) forOneService() planner {
+	p.Client = &serviceCache{Client: p.objects.cluster}
+	p.objects.cluster = p.Client
+	return p
 }
 
 // rows plans the subjects. With onlyAffected, it leaves out the services that use none of the files. done is called
@@ -83,6 +95,7 @@ func (p planner) rows(ctx context.Context, subjects []subject, onlyAffected bool
 	for i, s := range subjects {
 		workers.Go(func() error {
 			defer done()
+			p := p.forOneService()
 			c, err := p.changeOf(ctx, s)
 			switch {
 			case err != nil:
@@ -185,7 +198,18 @@ func (p planner) inputOf(ctx context.Context, c Change, objects overlay) (datapo
 					p.remarks.skip("deletions of the kind %s, because you may not list that kind", kind)
 				}
 			}
+			p.readAhead(ctx, existing)
 			return existing, err
 		},
 	}, err
+}
+
+// readAhead fills the cache with several objects at a time, because the operator's check reads one after the other.
+// That check reports the errors.
+func (p planner) readAhead(ctx context.Context, objects []metav1.PartialObjectMetadata) {
+	_, _ = cli.ReadEach(objects, func(object metav1.PartialObjectMetadata) (any, error) {
+		live := &unstructured.Unstructured{}
+		live.SetGroupVersionKind(object.GroupVersionKind())
+		return nil, p.Client.Get(ctx, client.ObjectKeyFromObject(&object), live)
+	})
 }

@@ -13,10 +13,12 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/manifest"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
 type planFlags struct {
@@ -31,6 +33,9 @@ type planFlags struct {
 	// built has objects that a caller has already read, in place of the paths.
 	built []manifest.Object
 }
+
+// maxOthers is how many unchecked objects a note names.
+const maxOthers = 10
 
 // thresholds are the values of --fail-on.
 var thresholds = datapowerservice.Effects[1:]
@@ -100,29 +105,16 @@ func PlanOfMove(
 	return r.Services[0].Forecast, slices.Concat(r.Assumptions, r.Unchecked), nil
 }
 
-// PlanOfFiles prints the plan for the apply of some objects, and returns the worst effect on any service.
-func PlanOfFiles(
-	ctx context.Context, o cli.Options, c cli.Clients, files []manifest.Object, isServerSide bool,
-) (effect string, _ error) {
-	o.Connect = func() (cli.Clients, error) { return c, nil }
-	flags := planFlags{built: files, apply: dryrun.Flags{ServerSide: &isServerSide}}
-	flags.WarnTo(o.ErrOut)
-	r, err := makeReport(ctx, o, flags)
-	if err != nil {
-		return "", err
-	}
-	r.write(o.Out)
-	effect = datapowerservice.Effects[0]
-	for _, service := range r.Services {
-		if isAtLeast(service.Effect, effect) {
-			effect = service.Effect
-		}
-	}
-	return effect, nil
-}
-
 func makeReport(ctx context.Context, o cli.Options, flags planFlags) (report, error) {
 	p, err := newPlanner(ctx, o, flags)
+	if err != nil {
+		return report{}, err
+	}
+	return p.report(ctx, o, flags)
+}
+
+func (p planner) report(ctx context.Context, o cli.Options, flags planFlags) (report, error) {
+	p, err := p.begin(ctx)
 	if err != nil {
 		return report{}, err
 	}
@@ -137,11 +129,25 @@ func makeReport(ctx context.Context, o cli.Options, flags planFlags) (report, er
 	r := report{
 		Services: rows, Summary: map[string]int{},
 		Assumptions: sets.List(p.remarks.assumptions), Unchecked: p.remarks.unchecked(p.Files),
+		others: p.remarks.others(p.Files),
 	}
-	for _, service := range rows {
+	for i, service := range rows {
 		r.Summary[service.Effect]++
+		if len(r.others) > 0 && p.lacksOrderedSecret(service) {
+			r.awaitsOthers = true
+			rows[i].Notes = append(service.Notes, "if one of these objects provides the Secret, apply it first: "+
+				strings.Join(text.First(r.others, maxOthers), ", "))
+		}
 	}
 	return r, ctx.Err()
+}
+
+// lacksOrderedSecret reports whether a service lacks a Secret or a key that a controller could provide. That is not
+// true of a Secret in the files.
+func (p planner) lacksOrderedSecret(service row) bool {
+	return slices.ContainsFunc(service.MissingSecrets, func(name string) bool {
+		return p.filesByKey[fileKey{v1beta3.KindSecret, service.Namespace, name}] == nil
+	})
 }
 
 // progress returns a function that counts the planned services on a terminal.

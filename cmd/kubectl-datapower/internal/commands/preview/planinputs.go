@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -92,9 +91,7 @@ func (p planner) requireLive(ctx context.Context, file *unstructured.Unstructure
 
 // sharedInput makes the dry run of a file once for all services that have the same method.
 func (p planner) sharedInput(ctx context.Context, file *unstructured.Unstructured, m dryrun.Method) (input, error) {
-	once := sync.OnceValues(func() (input, error) { return p.applyInput(ctx, file, m) })
-	stored, _ := p.inputs.LoadOrStore(fmt.Sprint(keyOf(file), m), once)
-	return stored.(func() (input, error))() //nolint:forcetypeassert // The map has nothing else.
+	return once(p.inputs, fmt.Sprint(keyOf(file), m), func() (input, error) { return p.applyInput(ctx, file, m) })
 }
 
 func (p planner) applyInput(ctx context.Context, file *unstructured.Unstructured, m dryrun.Method) (input, error) {

@@ -38,6 +38,10 @@ type report struct {
 	Assumptions []string `json:"assumptions,omitempty"`
 	// Unchecked names the parts of the input that no row accounts for.
 	Unchecked []string `json:"unchecked,omitempty"`
+
+	// others is the result of [remarks.others]. awaitsOthers is true if they may provide a missing Secret or key.
+	others       []string
+	awaitsOthers bool
 }
 
 // row is the forecast for one service.

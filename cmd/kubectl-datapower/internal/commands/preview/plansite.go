@@ -25,8 +25,10 @@ import (
 
 // errOtherValues is the cause of the effect unknown for a user who may not read the chart values.
 var errOtherValues = errors.New("the chart values cannot be read, and the default values do not yield the running " +
-	"revision: ask an administrator to bind the Role datapower-operator-values-reader " +
-	"(config/rbac/values-reader.yaml), or pass --values or --operator-namespace")
+	"revision: " + bindValuesReader + ", or pass --values or --operator-namespace")
+
+const bindValuesReader = "ask an administrator to bind the Role datapower-operator-values-reader " +
+	"(config/rbac/values-reader.yaml)"
 
 // loadChart loads the chart with the planned values. Those come from --values, from the ConfigMap among the files, or
 // from the cluster.

@@ -35,6 +35,10 @@ func newRemarks() *remarks {
 	return &remarks{assumptions: sets.New[string](), skipped: sets.New[string](), covered: sets.New[fileKey]()}
 }
 
+func (r *remarks) clone() *remarks {
+	return &remarks{assumptions: r.assumptions.Clone(), skipped: r.skipped.Clone(), covered: r.covered.Clone()}
+}
+
 // assume notes an assumption, unless the text is empty.
 func (r *remarks) assume(text string) {
 	r.mutex.Lock()
@@ -57,6 +61,24 @@ func (r *remarks) cover(file *unstructured.Unstructured) {
 	r.covered.Insert(keyOf(file), fileKey{kind: file.GetKind(), name: file.GetName()})
 }
 
+func (r *remarks) covers(file manifest.Object) bool { return r.covered.Has(keyOf(file.Unstructured)) }
+
+// others returns the [Title] of each object that the plan does not check, apart from the Namespaces and the encrypted
+// objects. Call it after all workers have ended.
+func (r *remarks) others(files []manifest.Object) (titles []string) {
+	for _, file := range files {
+		if !r.covers(file) && file.GetKind() != "Namespace" && !isEncrypted(file.Unstructured) {
+			titles = append(titles, Title(file.Unstructured))
+		}
+	}
+	return titles
+}
+
+// Title returns the kind and the name of an object.
+func Title(object *unstructured.Unstructured) string {
+	return object.GetKind() + " " + object.GetName()
+}
+
 // unchecked names what was skipped, and counts the other objects of the files. Call it after all workers have ended.
 func (r *remarks) unchecked(files []manifest.Object) []string {
 	lines := sets.List(r.skipped)
@@ -64,7 +86,7 @@ func (r *remarks) unchecked(files []manifest.Object) []string {
 	for _, file := range files {
 		if isEncrypted(file.Unstructured) {
 			lines = append(lines, file.GetKind()+" "+file.GetName()+", because SOPS has encrypted it")
-		} else if !r.covered.Has(keyOf(file.Unstructured)) {
+		} else if !r.covers(file) {
 			counts[file.GetKind()]++
 		}
 	}

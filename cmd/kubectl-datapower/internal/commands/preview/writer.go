@@ -16,9 +16,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 	"github.com/datapower-operator/datapower-operator/internal/config"
@@ -111,15 +113,28 @@ func (p Previewer) existing(
 	if err != nil || resource.GetUID() == "" {
 		return nil, nil, err
 	}
-	for _, kind := range p.Chart.Watch(resource).Kinds {
+	kinds := p.Chart.Watch(resource).Kinds
+	lists, err := cli.ReadEach(kinds, func(kind schema.GroupVersionKind) (*metav1.PartialObjectMetadataList, error) {
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 		err := from.List(ctx, list, client.InNamespace(resource.GetNamespace()),
 			client.MatchingLabelsSelector{Selector: selector})
-		if apierrors.IsForbidden(err) {
+		switch {
+		case apierrors.IsForbidden(err):
+			return nil, nil
+		case err != nil && !meta.IsNoMatchError(err):
+			return nil, fmt.Errorf("list %s: %w", kind.Kind, err)
+		}
+		return list, nil
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	for at, list := range lists {
+		kind := kinds[at]
+		if list == nil {
 			forbidden = append(forbidden, kind.Kind)
-		} else if err != nil && !meta.IsNoMatchError(err) {
-			return nil, nil, fmt.Errorf("list %s: %w", kind.Kind, err)
+			continue
 		}
 		for i := range list.Items {
 			if apply.RelationOf(&list.Items[i], resource.GetUID()) == apply.Ours {

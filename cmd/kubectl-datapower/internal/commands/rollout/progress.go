@@ -159,6 +159,10 @@ func appliedProgress(r revisions.Revisions) progress {
 	case stall != nil:
 		p.stopName = stall.Reason
 		p.state, p.reason = stateStopped, cli.Explain(stall.Reason, stall.Message)
+	case hasNoGateways(r) && plan.Verdict.Rejected():
+		return stoppedBy(stateStopped, plan.Verdict.Reason, plan.Verdict.Message)
+	case hasNoGateways(r):
+		return completed(r)
 	case step.Reason == datapower.ReasonRolloutPausedByUser:
 		p.stopName = step.Reason
 		p.state = statePaused
@@ -189,7 +193,17 @@ func completed(r revisions.Revisions) progress {
 		}
 	}
 	ready := meta.FindStatusCondition(r.Service.Status.Conditions, datapower.ConditionReady)
-	return progress{state: stateComplete, reason: ready.Message} // The service may still show the last step.
+	p := progress{state: stateComplete, reason: ready.Message} // The service may still show the last step.
+	if hasNoGateways(r) {
+		p.unchecked = []string{"no gateway has run this change"}
+	}
+	return p
+}
+
+// hasNoGateways reports whether the operator wants no gateway, and the last pod has gone. The StatefulSet decides,
+// because the annotation stop leaves the replicas of the spec as they are.
+func hasNoGateways(r revisions.Revisions) bool {
+	return ptr.Deref(r.Set.Spec.Replicas, 1) == 0 && r.Set.Status.Replicas == 0
 }
 
 // stallOf returns the condition that says why the rollout needs the user, or nil.

@@ -5,6 +5,7 @@ package rollout
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -121,7 +122,7 @@ func withUnseenChanges(ctx context.Context, c cli.Clients, r revisions.Revisions
 	if found.unseen == "" {
 		p.isSeen = true
 		p.isCurrent = len(found.unchecked) == 0
-		p.unchecked = append(found.unchecked, ignoredFields(asked.IgnoreDrift)...)
+		p.unchecked = slices.Concat(p.unchecked, found.unchecked, ignoredFields(asked.IgnoreDrift))
 		return p, nil
 	}
 	reason := notApplied + " (" + found.unseen + ")"

@@ -67,12 +67,29 @@ func buildKustomization(folder string) (build, error) {
 	b := build{texts: map[string]string{}}
 	prefix := "text-" + rand.Text() // No value of the user has this prefix.
 	for _, resource := range resources.Resources() {
+		if err := checkSecretKeys(folder, &resource.RNode); err != nil {
+			return build{}, err
+		}
 		if kind := resource.GetKind(); kind == v1beta3.KindConfigMap || kind == v1beta3.KindSecret {
 			b.leaveOutTexts(&resource.RNode, prefix)
 		}
 	}
 	b.yaml, err = resources.AsYaml()
 	return b, err
+}
+
+// checkSecretKeys fails if an env file gives a Secret an invalid key. Such a key is often a part of a password, and the
+// API server's refusal would quote it.
+func checkSecretKeys(folder string, object *yaml.RNode) error {
+	if object.GetKind() != v1beta3.KindSecret {
+		return nil
+	}
+	for key := range object.GetDataMap() {
+		if !IsValidKey(key) {
+			return envMistake(Layers(folder))
+		}
+	}
+	return nil
 }
 
 func (b build) leaveOutTexts(object *yaml.RNode, prefix string) {

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/cli-runtime/pkg/resource"
 	"sigs.k8s.io/kustomize/api/types"
 
@@ -31,6 +32,9 @@ func (e listError) Error() string { return e.problem }
 
 // explain returns a better error than that of kubectl's reader, or nil.
 func explain(source string, recursive bool, err error) error {
+	if _, isExplained := errors.AsType[listError](err); isExplained {
+		return err
+	}
 	if !IsKustomization(source) {
 		if recursive || !hasManifests(source) {
 			return KustomizationsBelow(source)
@@ -45,9 +49,15 @@ func explain(source string, recursive bool, err error) error {
 		if missing := layer.missingFile(); missing != nil {
 			return missing
 		}
+		if repeated := layer.repeatedKey(); repeated != nil {
+			return repeated
+		}
 		if wrong := layer.wrongBehavior(layers[:i], err); wrong != nil {
 			return wrong
 		}
+	}
+	if strings.Contains(err.Error(), "env source files") {
+		return envMistake(layers)
 	}
 	return nil
 }
@@ -120,6 +130,22 @@ func (l Layer) missingFile() error {
 		entry = filepath.ToSlash(entry)
 		return listError{l.positionOf(entry), fmt.Sprintf(
 			"%s lists %s, which does not exist: correct the path, or remove the entry", l.File, entry)}
+	}
+	return nil
+}
+
+// repeatedKey returns an error for two files with the same key. Kustomize's error cannot show the key, because a line
+// of an env file can become a key too.
+func (l Layer) repeatedKey() error {
+	for _, generator := range l.DataGenerators() {
+		seen := sets.New[string]()
+		for _, file := range generator.Keys {
+			if seen.Has(file.Key) {
+				return listError{l.positionOf(generator.Name), fmt.Sprintf("the generator %s in %s has two files with "+
+					"the key %q: rename one file, or list it as KEY=PATH", generator.Name, l.File, file.Key)}
+			}
+			seen.Insert(file.Key)
+		}
 	}
 	return nil
 }

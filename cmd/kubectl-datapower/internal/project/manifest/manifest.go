@@ -12,7 +12,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -36,12 +35,6 @@ type Object struct {
 	*unstructured.Unstructured
 	origin *origin
 }
-
-// quotedDocument matches the end of an error that repeats the document, which may be a Secret.
-var quotedDocument = regexp.MustCompile(`(?s)( in '| *: *map\[|, value:| *\{").*`)
-
-// unknownAnchor matches the error for a value that begins with an asterisk, as a password may.
-var unknownAnchor = regexp.MustCompile(`unknown anchor '.*' referenced`)
 
 // Read returns the objects in the order of the files. Lists are flattened.
 func Read(from Sources) ([]Object, error) {
@@ -96,8 +89,7 @@ func readError(read origin, recursive bool, err error) error {
 	if explained := explain(read.source, recursive, err); explained != nil {
 		return explained
 	}
-	cause := unknownAnchor.ReplaceAllString(err.Error(), "a value begins with * but names no anchor: quote it")
-	return errors.New(quotedDocument.ReplaceAllString(cause, "") + invalidOrigin(read, err).hint)
+	return errors.New(withoutQuotes(err.Error()) + invalidOrigin(read, err).hint)
 }
 
 // IsKustomization reports whether a path is a folder with a kustomization.
