@@ -47,7 +47,6 @@ spec:
 	// withNewKey orders and uses another key.
 	withNewKey  = "sed -i 's/ey: first/ey: second/' shop/*.yaml\n"
 	othersFirst = "shop/deploy.sh --others-first"
-	theOrder    = "secretorders.example.com/synced"
 	waitsForKey = "for the missing Secrets and keys.\n"
 )
 
@@ -107,7 +106,7 @@ func TestAFolderOrdersANewSecretAndANewKey(t *testing.T) {
 	t.Log("An older job applies nothing, although its key is missing.")
 	r.Patch("secret/synced", `{"data": {"first": null}}`)
 	assert.Contains(t, r.run("git checkout -q day1; ! "+othersFirst+" 2>&1"), "is older than")
-	assert.Equal(t, "second\n", r.run("kubectl get "+theOrder+" -o jsonpath='{.key}'; echo"))
+	assert.Equal(t, "second", r.run("kubectl get secretorder synced -o jsonpath='{.key}'"))
 
 	t.Log("No other object can provide a key of the folder's own Secret.")
 	r.run("git checkout -q day2; echo 'secretGenerator: [{name: shop-orders, literals: [a=b]}]' >>shop/kustomization.yaml")
@@ -164,7 +163,7 @@ func TestTheNamespaceIsAppliedFirstAndTheServiceLast(t *testing.T) {
 			>kustomization.yaml`)
 
 	assert.Contains(t, r.refusal("shop/deploy.sh overlays/prod"), `unknown field "spek"`)
-	assert.Equal(t, shopRecord+"\n", r.run("kubectl get dp,secrets,configmaps -o name -n "+namespace+" | grep shop"))
+	assert.Equal(t, shopRecord, r.run("kubectl get dp,secrets,configmaps -o name -n "+namespace+" | grep shop"))
 	assert.Regexp(t, `\] apply\nnamespace/.*\nnetworkpolicy.*\n((configmap|secret)/.*\n)+datapowerservice.*\n\[`,
 		r.run("sed -i s/spek/spec/ overlays/prod/policy.yaml; shop/deploy.sh overlays/prod"))
 }

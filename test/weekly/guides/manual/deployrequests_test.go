@@ -48,7 +48,8 @@ func withStylesheets(importsCommon bool) string {
 	return files.String() + env.Service("gw", "replicas: 2", "domains: ["+strings.Join(domains, ", ")+"]")
 }
 
-func TestPlanAndDeploySendFewRequests(t *testing.T) {
+func TestAPlanReadsEachObjectOnce(t *testing.T) {
+	t.Parallel()
 	r := newReader(shared.In(t, "pipeline-requests"))
 	r.Apply(withStylesheets(false))
 	r.Ready("gw")
@@ -66,17 +67,19 @@ func TestPlanAndDeploySendFewRequests(t *testing.T) {
 			assert.Equal(t, 1, count, request)
 		}
 	}
+}
 
+// This test runs alone, because a slow client would seem to send its parallel requests one after the other.
+func TestAnEditOfANewProjectNeedsFewRoundTrips(t *testing.T) {
+	r := newReader(shared.In(t, "pipeline-round-trips"))
 	r.run("kubectl datapower init shop --accept-license L-PYHE-KX6R8F; shop/create-secrets.sh; git init -q\n" +
 		commitOn(1) + "shop/deploy.sh\n" + commitOn(2))
-	r.Delete("dp/gw")
-	r.Gone("dp/gw")
 	apiServer := r.proxy()
 	var hasApplied atomic.Bool
 	awaitRollout := sync.OnceFunc(func() {
 		assert.NoError(t, r.command("kubectl datapower rollout status shop --timeout=5m").Run())
 	})
-	network = &env.SlowNetwork{Delay: 200 * time.Millisecond}
+	network := &env.SlowNetwork{Delay: 200 * time.Millisecond}
 	withOnePoll := httptest.NewServer(network.Before(http.HandlerFunc(func(w http.ResponseWriter, q *http.Request) {
 		if hasApplied.Load() {
 			awaitRollout()
@@ -91,7 +94,8 @@ func TestPlanAndDeploySendFewRequests(t *testing.T) {
 	r.run("shop/deploy.sh --server=" + withOnePoll.URL)
 	requests, roundTrips := network.Counts()
 	t.Logf("The deployment needs %d round trips for these requests:\n%s", roundTrips, strings.Join(requests, "\n"))
-	assert.LessOrEqual(t, roundTrips, 50)
+	const poll = 3 // A poll reads the service, the StatefulSet and the rollouts.
+	assert.LessOrEqual(t, roundTrips-poll, 50)
 }
 
 func countsOf(requests []string) map[string]int {

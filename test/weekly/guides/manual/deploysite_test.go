@@ -17,7 +17,7 @@ func TestThePipelineLintsWithTheChartValuesOfTheSite(t *testing.T) {
 	t.Parallel()
 	r := newReader(shared.In(t, "pipeline-site"))
 	r.run(withoutGateways + "sed -i 's/^  version: .*/  version: approved/' shop/datapowerservice.yaml")
-	assert.Contains(t, r.refusal("shop/deploy.sh"), "Error: the files did not pass\n")
+	assert.Regexp(t, "Error: the files did not pass$", r.refusal("shop/deploy.sh"))
 
 	// The running operator lacks these values, so the command gets only as far as the webhook.
 	r.Kubectl("create", "configmap", config.AcceptedValuesConfigMap,

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -30,20 +31,25 @@ type Site struct {
 // ReadSite returns the configuration of the operator in a namespace. Tenants may not be allowed to read it, so the
 // result is usable despite an error: it then stands for the built-in defaults.
 func ReadSite(ctx context.Context, objects client.Reader, namespace string) (Site, error) {
-	var failure error
-	var isInstalled bool
-	read := func(name string) map[string]string {
-		object, texts := &corev1.ConfigMap{}, map[string]string{}
-		err := objects.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, object)
-		failure, isInstalled = cmp.Or(failure, client.IgnoreNotFound(err)), isInstalled || err == nil
-		for key, data := range revision.DataOf(object) { // A file in UTF-16 is in binaryData.
-			texts[key] = string(data)
-		}
-		return texts
+	var values, settings corev1.ConfigMap
+	var valuesErr, settingsErr error
+	key := func(name string) client.ObjectKey { return client.ObjectKey{Namespace: namespace, Name: name} }
+	var reads sync.WaitGroup
+	reads.Go(func() { valuesErr = objects.Get(ctx, key(config.AcceptedValuesConfigMap), &values) })
+	reads.Go(func() { settingsErr = objects.Get(ctx, key(settingsConfigMap), &settings) })
+	reads.Wait()
+	site := Site{Values: textsOf(&values), Settings: textsOf(&settings)}
+	site.Settings[config.PodNamespaceVariable] = namespace
+	site.IsInstalled = valuesErr == nil || settingsErr == nil
+	return site, cmp.Or(client.IgnoreNotFound(valuesErr), client.IgnoreNotFound(settingsErr))
+}
+
+func textsOf(configMap *corev1.ConfigMap) map[string]string {
+	texts := map[string]string{}
+	for key, data := range revision.DataOf(configMap) { // A file in UTF-16 is in binaryData.
+		texts[key] = string(data)
 	}
-	site := Site{Values: read(config.AcceptedValuesConfigMap), Settings: read(settingsConfigMap)}
-	site.Settings[config.PodNamespaceVariable], site.IsInstalled = namespace, isInstalled
-	return site, failure
+	return texts
 }
 
 // Namespace returns the namespace from which the site was read.

@@ -153,6 +153,7 @@ func (p planner) forecastOfApply(ctx context.Context, c Change) datapowerservice
 	if err != nil {
 		return forecastOf(ctx, err)
 	}
+	p.readAhead(ctx, c.resource)
 	final := p.forecast(ctx, c, p.objects.with(inputs...))
 	if final.Effect == effectUnknown {
 		return final
@@ -198,15 +199,15 @@ func (p planner) inputOf(ctx context.Context, c Change, objects overlay) (datapo
 					p.remarks.skip("deletions of the kind %s, because you may not list that kind", kind)
 				}
 			}
-			p.readAhead(ctx, existing)
 			return existing, err
 		},
 	}, err
 }
 
-// readAhead fills the cache with several objects at a time, because the operator's check reads one after the other.
-// That check reports the errors.
-func (p planner) readAhead(ctx context.Context, objects []metav1.PartialObjectMetadata) {
+// readAhead fills the cache with the rendered objects of a service, several at a time, because the operator's code reads
+// one after the other. That code reports the errors.
+func (p planner) readAhead(ctx context.Context, service *unstructured.Unstructured) {
+	objects, _, _ := p.existing(ctx, p.Client, service)
 	_, _ = cli.ReadEach(objects, func(object metav1.PartialObjectMetadata) (any, error) {
 		live := &unstructured.Unstructured{}
 		live.SetGroupVersionKind(object.GroupVersionKind())
