@@ -15,6 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/manifest"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
@@ -142,12 +143,12 @@ func (p planner) report(ctx context.Context, o cli.Options, flags planFlags) (re
 	return r, ctx.Err()
 }
 
-// lacksOrderedSecret reports whether a service lacks a Secret or a key that a controller could provide. That is not
-// true of a Secret in the files.
+// lacksOrderedSecret reports whether a service of the files lacks a Secret or a key that a controller could provide.
+// No controller provides a Secret that the files have.
 func (p planner) lacksOrderedSecret(service row) bool {
-	return slices.ContainsFunc(service.MissingSecrets, func(name string) bool {
-		return p.filesByKey[fileKey{v1beta3.KindSecret, service.Namespace, name}] == nil
-	})
+	isInFiles := func(kind, name string) bool { return p.filesByKey[fileKey{kind, service.Namespace, name}] != nil }
+	mayBeOrdered := func(name string) bool { return !isInFiles(v1beta3.KindSecret, name) }
+	return isInFiles(chart.Kind.Kind, service.Name) && slices.ContainsFunc(service.MissingSecrets, mayBeOrdered)
 }
 
 // progress returns a function that counts the planned services on a terminal.

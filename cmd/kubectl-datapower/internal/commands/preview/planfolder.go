@@ -73,12 +73,14 @@ type FolderPlan struct {
 // Plan reads the cluster again at each call, apart from the chart values.
 func (f FolderPlanner) Plan(ctx context.Context) (FolderPlan, error) {
 	r, err := f.planner.report(ctx, f.options, f.flags)
-	plan := FolderPlan{Effect: datapowerservice.Effects[0], Others: r.others, AwaitsOthers: r.awaitsOthers, report: r}
+	plan := FolderPlan{Effect: datapowerservice.Effects[0], Others: r.others, report: r}
 	for _, service := range r.Services {
 		if isAtLeast(service.Effect, plan.Effect) {
 			plan.Effect = service.Effect
 		}
 	}
+	// Others may have the inputs of a service whose effect is unknown.
+	plan.AwaitsOthers = r.awaitsOthers && plan.Effect != effectUnknown
 	return plan, err
 }
 
