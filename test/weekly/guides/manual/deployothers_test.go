@@ -109,9 +109,11 @@ func TestAFolderOrdersANewSecretAndANewKey(t *testing.T) {
 	assert.Equal(t, "second", r.run("kubectl get secretorder synced -o jsonpath='{.key}'"))
 
 	t.Log("No other object can provide a key of the folder's own Secret.")
-	r.run("git checkout -q day2; echo 'secretGenerator: [{name: shop-orders, literals: [a=b]}]' >>shop/kustomization.yaml")
-	assert.NotContains(t, r.run("sed -i 's/Secret: synced/Secret: shop-orders/' shop/datapowerservice.yaml\n"+
-		"kubectl datapower plan -k shop"), "apply it first")
+	printed := r.run(`git checkout -q day2; sed -i 's/Secret: synced/Secret: own/' shop/datapowerservice.yaml
+		echo 'secretGenerator: [{name: own, literals: [a=b]}]' >>shop/kustomization.yaml
+		kubectl datapower plan -k shop`)
+	assert.Contains(t, printed, `has no key "second"`)
+	assert.NotContains(t, printed, "apply it first")
 }
 
 func TestOthersFirstStopsForASecondJobAndSaysWhatItHasApplied(t *testing.T) {

@@ -204,8 +204,8 @@ func (p planner) inputOf(ctx context.Context, c Change, objects overlay) (datapo
 	}, err
 }
 
-// readAhead fills the cache with the rendered objects of a service, several at a time, because the operator's code reads
-// one after the other. That code reports the errors.
+// readAhead fills the cache with the rendered objects of a service, several at a time, because the operator's code
+// reads one after the other. That code reports the errors.
 func (p planner) readAhead(ctx context.Context, service *unstructured.Unstructured) {
 	objects, _, _ := p.existing(ctx, p.Client, service)
 	_, _ = cli.ReadEach(objects, func(object metav1.PartialObjectMetadata) (any, error) {

@@ -18,7 +18,8 @@ import (
 )
 
 func TestAWatchOfAServiceWithoutGatewaysEndsWhenTheOperatorHasSeenTheChange(t *testing.T) {
-	verdict := rolloutstate.Verdict{Reason: "RequestFailed", Message: "why"}
+	held := rolloutstate.Plan{State: rolloutstate.Verifying}
+	rejected := rolloutstate.Plan{State: rolloutstate.Rejected, Verdict: rolloutstate.Verdict{Reason: "RequestFailed"}}
 	for name, c := range map[string]struct {
 		plan       rolloutstate.Plan
 		annotation string
@@ -26,13 +27,13 @@ func TestAWatchOfAServiceWithoutGatewaysEndsWhenTheOperatorHasSeenTheChange(t *t
 		unseen     int64
 		want       error
 	}{
-		"a change for the gate": {plan: rolloutstate.Plan{State: rolloutstate.Verifying}},
-		"the annotation stop":   {plan: rolloutstate.Plan{State: rolloutstate.Verifying}, annotation: datapower.StopAnnotation},
+		"a change for the gate": {plan: held},
+		"the annotation stop":   {plan: held, annotation: datapower.StopAnnotation},
 		"a site change":         {plan: rolloutstate.Plan{State: rolloutstate.Waiting}},
 		"no gate":               {},
 		"a pod that terminates": {pods: 1, want: ErrTimeout},
 		"an unseen spec":        {unseen: 1, want: ErrTimeout},
-		"a rejection":           {plan: rolloutstate.Plan{State: rolloutstate.Rejected, Verdict: verdict}, want: ErrStopped},
+		"a rejection":           {plan: rejected, want: ErrStopped},
 		"hibernation":           {annotation: datapower.HibernateAnnotation, want: ErrStopped},
 	} {
 		synctest.Test(t, func(t *testing.T) {

@@ -67,10 +67,10 @@ func buildKustomization(folder string) (build, error) {
 	b := build{texts: map[string]string{}}
 	prefix := "text-" + rand.Text() // No value of the user has this prefix.
 	for _, resource := range resources.Resources() {
-		if err := checkSecretKeys(folder, &resource.RNode); err != nil {
-			return build{}, err
-		}
 		if kind := resource.GetKind(); kind == v1beta3.KindConfigMap || kind == v1beta3.KindSecret {
+			if err := checkKeys(folder, &resource.RNode); err != nil {
+				return build{}, err
+			}
 			b.leaveOutTexts(&resource.RNode, prefix)
 		}
 	}
@@ -78,12 +78,9 @@ func buildKustomization(folder string) (build, error) {
 	return b, err
 }
 
-// checkSecretKeys fails if an env file gives a Secret an invalid key. Such a key is often a part of a password, and the
-// API server's refusal would quote it.
-func checkSecretKeys(folder string, object *yaml.RNode) error {
-	if object.GetKind() != v1beta3.KindSecret {
-		return nil
-	}
+// checkKeys fails if an env file gives an object an invalid key. Such a key may be a part of a password, and the API
+// server's refusal would quote it.
+func checkKeys(folder string, object *yaml.RNode) error {
 	for key := range object.GetDataMap() {
 		if !IsValidKey(key) {
 			return envMistake(Layers(folder))

@@ -21,8 +21,8 @@ func TestNoErrorOfABuildQuotesTheValueOfASecret(t *testing.T) {
 		target    = "target: {version: v1, kind: Secret, name: a}"
 	)
 	for name, c := range map[string]struct{ list, env, want string }{
-		"a literal without =":   {"secretGenerator: [{name: a, literals: [a=hush, hush]}]", "", "write it as KEY=VALUE"},
-		"a literal without key": {"secretGenerator: [{name: a, literals: [=hush]}]", "", "write it as KEY=VALUE"},
+		"a literal without =":   {"secretGenerator: [{name: a, literals: [a=hush, hush]}]", "", "as KEY=VALUE"},
+		"a literal without key": {"secretGenerator: [{name: a, literals: [=hush]}]", "", "as KEY=VALUE"},
 		"Latin-1":               {envs, "a=b\npassword=hush\xf6\n", "line 2 of .*a.env is not valid UTF-8"},
 		"UTF-16":                {envs, "\xff\xfea\x00=\x00h\x00", "line 1 of .*a.env is not valid UTF-8"},
 		"a line without =":      {envs, "\ufeff# A note\r\n\r\na=b\r\nhush!\r\n", "line 4 of .*a.env has no valid key"},
@@ -43,9 +43,9 @@ func TestNoErrorOfABuildQuotesTheValueOfASecret(t *testing.T) {
 		"a broken patch file": {generated + "patches: [{path: a.env}]", "{a: hush, [}", `path: \\?"a.env`},
 	} {
 		folder := folderWith(t, map[string]string{
-			"base/kustomization.yaml": c.list, "base/a.env": c.env, "overlay/kustomization.yaml": "resources: [../base]",
+			"base/kustomization.yaml": c.list, "base/a.env": c.env,
 			"component/kustomization.yaml": "kind: Component\n" + c.list, "component/a.env": c.env,
-			"user/kustomization.yaml": "components: [../component]",
+			"overlay/kustomization.yaml": "resources: [../base]", "user/kustomization.yaml": "components: [../component]",
 		})
 		for _, built := range []string{"base", "overlay", "user"} {
 			_, err := Read(Sources{Files: []string{filepath.Join(folder, built)}})
