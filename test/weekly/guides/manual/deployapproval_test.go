@@ -32,7 +32,7 @@ func TestAnApprovalTakesNeitherALaterEditNorACommitThatWasNotApplied(t *testing.
 	r.Kubectl("patch", "dp/shop", "--type=merge", `--patch={"spec": {"env": [{"name": "BY_HAND", "value": "all"}]}}`)
 	refusal := r.refusal(approve)
 	assert.Contains(t, refusal, "not removed: spec.env")
-	assert.Equal(t, "Soaking", r.Field("dp/shop", ".status.rolloutState"))
+	r.Becomes("dp/shop", ".status.rolloutState", "Soaking")
 
 	commands := advisedCommands(refusal)
 	require.Len(t, commands, 2)
