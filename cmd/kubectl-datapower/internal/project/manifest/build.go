@@ -68,11 +68,25 @@ func buildKustomization(folder string) (build, error) {
 	prefix := "text-" + rand.Text() // No value of the user has this prefix.
 	for _, resource := range resources.Resources() {
 		if kind := resource.GetKind(); kind == v1beta3.KindConfigMap || kind == v1beta3.KindSecret {
+			if err := checkKeys(folder, &resource.RNode); err != nil {
+				return build{}, err
+			}
 			b.leaveOutTexts(&resource.RNode, prefix)
 		}
 	}
 	b.yaml, err = resources.AsYaml()
 	return b, err
+}
+
+// checkKeys fails if an env file gives an object an invalid key. Such a key may be a part of a password, and the API
+// server's refusal would quote it.
+func checkKeys(folder string, object *yaml.RNode) error {
+	for key := range object.GetDataMap() {
+		if !IsValidKey(key) {
+			return envMistake(Layers(folder))
+		}
+	}
+	return nil
 }
 
 func (b build) leaveOutTexts(object *yaml.RNode, prefix string) {
