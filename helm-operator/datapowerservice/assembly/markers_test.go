@@ -90,7 +90,7 @@ func TestACandidateShowsWhichMarkersAreNewToAStableRevisionOfAnEarlierEdition(t 
 	assert.True(t, isRefused("top\n"+markedCommand, markedCommand+another))
 	assert.False(t, isRefused("top\n"+markedCommand, "statistics\n"+markedCommand), "the candidate has the marker")
 	assert.False(t, isRefused("top", markedCommand), "a return to the stable revision")
-	assert.False(t, isRefused("top", another, finding.Gap{Cause: finding.Limit}), "a limit may hide the marker")
+	assert.False(t, isRefused("top", another, finding.Gap{Kind: finding.GapLimit}), "a limit may hide the marker")
 }
 
 func TestAMarkerThatAnEarlierReleaseDeployedStopsNoRenewalBeforeTheFirstStableRevision(t *testing.T) {

@@ -27,7 +27,7 @@ stable: &revision
   site: foreign
   siteFields: {foreign: foreign}
   keys: &keys {Secret/foreign: {all: true, hashes: {foreign: foreign}}}
-  gaps: &gaps [{cause: foreign}]
+  gaps: &gaps [{cause: foreign}, {kind: foreign, hash: foreign, count: 99}]
   cryptoHash: foreign
   hasReplicatedPeering: true
   certificates: &certificates [{url: foreign}]

@@ -4,52 +4,63 @@ package finding
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
+// GapKind says why the checks could not see a mistake.
+type GapKind string
+
+// The kinds of gaps.
+const (
+	// GapLimit means that the inputs have exceeded a limit of the checks.
+	GapLimit GapKind = "Limit"
+	// GapDoubt is left by a doubtful finding.
+	GapDoubt GapKind = "Doubt"
+	// GapUnreadFile hides the mistakes of a file, and those of the files that it imports.
+	GapUnreadFile GapKind = "UnreadFile"
+	// GapHiddenCommands means that a domain has includes or conditions.
+	GapHiddenCommands GapKind = "HiddenCommands"
+)
+
 // Gap is a part of the inputs in which the checks could not see mistakes, or could not be certain of them. Rollout
 // records store it.
 type Gap struct {
+	Kind GapKind `json:"kind,omitempty"`
 	// Domain and Rule are empty if the gap affects all domains or all rules.
 	Domain string `json:"domain,omitempty"`
 	Rule   string `json:"rule,omitempty"`
-	// Cause is [Limit], [HiddenCommands], the result of [Doubt], or the URL of an unread file.
-	Cause string `json:"cause"`
+	// Hash identifies the subject of a doubt, or an unread file. A gap has no name, because a subject can be a password
+	// in the wrong place.
+	Hash string `json:"hash,omitempty"`
 	// Count is the number of the commands that hide other commands.
 	Count int `json:"count,omitempty"`
+	// LegacyCause is what the editions up to 6 stored instead of Kind and Hash. See [Gap.Migrate].
+	LegacyCause string `json:"cause,omitempty"`
 }
 
-const (
-	// HiddenCommands is the cause of a gap if a domain has includes or conditions.
-	HiddenCommands = "hidden commands"
+// Doubt returns the gap that a doubtful finding leaves. name is that of the finding's subject.
+func Doubt(domain, name string) Gap {
+	return Gap{Kind: GapDoubt, Domain: domain, Hash: hashOf(doubtSalt + name)}
+}
 
-	doubtPrefix = "uncertain "
-	// maxCauseLength bounds what a rollout record stores.
-	maxCauseLength = 200
-)
+// UnreadFile returns the gap of a file whose mistakes or imports are unknown.
+func UnreadFile(domain, url string) Gap {
+	return Gap{Kind: GapUnreadFile, Domain: domain, Hash: hashOf(url)}
+}
 
-// storedSources are the causes that the editions up to 5 stored for initCmds, and for an image or a volume.
-var storedSources = []string{"initCmds", "other sources"}
+// Stored hashes depend on these constants.
+const doubtSalt, maxHashedLength = "uncertain ", 200
 
-// Cause returns a text as the cause of a gap.
-func Cause(whole string) string { return text.Cut(whole, maxCauseLength) }
-
-// Doubt returns the cause of the gap that a doubtful finding leaves. name is that of the finding's subject. The cause
-// has only a hash, because a subject can be a password in the wrong place.
-func Doubt(name string) string { return doubtPrefix + doubtHash(name) }
-
-// doubtHash is the hash of the cause that the editions up to 5 stored, which had the name itself.
-func doubtHash(name string) string { return datapower.ShortHash(Cause(doubtPrefix + name)) }
+func hashOf(name string) string { return datapower.ShortHash(text.Cut(name, maxHashedLength)) }
 
 // Spot says where a mistake is, and so which gaps can hide the mistake. Rollout records store it.
 type Spot struct {
 	Rule string `json:"rule,omitempty"`
 	// Domain is empty if the mistake belongs to no single domain.
 	Domain string `json:"domain,omitempty"`
-	// DoubtHash is the hash in the mistake's [Doubt], and FileHash is a hash of [Finding.NamedFile]. An empty hash fits
+	// DoubtHash is the hash of the mistake's [Doubt], and FileHash is a hash of [Finding.NamedFile]. An empty hash fits
 	// each gap.
 	DoubtHash string `json:"doubtHash,omitempty"`
 	FileHash  string `json:"fileHash,omitempty"`
@@ -57,37 +68,33 @@ type Spot struct {
 
 // SpotOf returns the spot of a finding.
 func SpotOf(f Finding) Spot {
-	spot := Spot{Rule: f.Rule, Domain: f.Subject.Domain, DoubtHash: doubtHash(f.Subject.Name)}
+	spot := Spot{Rule: f.Rule, Domain: f.Subject.Domain, DoubtHash: hashOf(doubtSalt + f.Subject.Name)}
 	if f.NamedFile != "" {
-		spot.FileHash = datapower.ShortHash(Cause(f.NamedFile))
+		spot.FileHash = hashOf(f.NamedFile)
 	}
 	return spot
 }
 
 // Hides reports whether the gap can hide a mistake.
 func (g Gap) Hides(spot Spot) bool {
-	fitsDomain := g.Domain == "" || spot.Domain == "" || g.Domain == spot.Domain
-	fitsRule := g.Rule == "" || g.Rule == spot.Rule
-	hasCause := func(hash string) bool { return hash == "" || hash == datapower.ShortHash(g.Cause) }
-	switch {
-	case !fitsDomain || !fitsRule:
+	if !fits(g.Domain, spot.Domain) || (g.Rule != "" && g.Rule != spot.Rule) {
 		return false
-	case g.Cause == Limit:
-		return true
-	case slices.Contains(storedSources, g.Cause):
-		return spot.Rule == UnservedPort // Each other check has left a doubtful finding.
-	case g.isOfCommands():
-		return spot.Rule != RemovedValue // The search for markers reads every file, whatever the commands do.
-	case strings.HasPrefix(g.Cause, doubtPrefix):
-		return g.Cause == doubtPrefix+spot.DoubtHash || hasCause(spot.DoubtHash)
 	}
-	return hasCause(spot.FileHash) // An unread file hides its own mistakes, and those of the files that it imports.
+	switch g.Kind {
+	case GapLimit:
+		return true
+	case GapDoubt:
+		return fits(g.Hash, spot.DoubtHash)
+	case GapUnreadFile:
+		return fits(g.Hash, spot.FileHash)
+	case GapHiddenCommands:
+		return spot.Rule != RemovedValue // The search for markers reads every file, whatever the commands do.
+	}
+	return false
 }
 
-// isOfCommands is true for [HiddenCommands]. The editions up to 5 stored one gap for each command, named by its place.
-func (g Gap) isOfCommands() bool {
-	return g.Rule == "" && g.Cause != Limit && !slices.Contains(storedSources, g.Cause)
-}
+// fits compares two values, of which an empty one stands for all values.
+func fits(a, b string) bool { return a == "" || b == "" || a == b }
 
 // Closed returns the gaps of an earlier revision in which a later revision may show old mistakes. A gap that both
 // revisions have hides the same mistakes in both, except that any change can shift what a limit hides.
@@ -95,10 +102,10 @@ func Closed(earlier, later []Gap) []Gap {
 	before := hidingCommands(earlier)
 	after := hidingCommands(later)
 	return slices.DeleteFunc(slices.Clone(earlier), func(g Gap) bool {
-		if g.isOfCommands() {
+		if g.Kind == GapHiddenCommands {
 			return after[g.Domain] >= before[g.Domain]
 		}
-		return g.Cause != Limit && slices.Contains(later, g)
+		return g.Kind != GapLimit && slices.Contains(later, g)
 	})
 }
 
@@ -106,9 +113,7 @@ func Closed(earlier, later []Gap) []Gap {
 func hidingCommands(gaps []Gap) map[string]int {
 	counts := map[string]int{}
 	for _, g := range gaps {
-		if g.isOfCommands() {
-			counts[g.Domain] += max(g.Count, 1)
-		}
+		counts[g.Domain] += g.Count
 	}
 	return counts
 }

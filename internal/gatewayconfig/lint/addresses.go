@@ -49,7 +49,7 @@ func (l *Linter) checkAddress(one listener.Listener) {
 	switch {
 	case !one.HasForeignAddress():
 	case l.mayEditCommands(one.Domain): // The script may write the pod's address.
-		l.gaps.add(one.Domain, finding.Doubt(subject.Name), finding.UnusableAddress)
+		l.gaps.add(finding.Doubt(one.Domain, subject.Name), finding.UnusableAddress)
 	case l.triesToOpen(one):
 		l.mistakef(finding.Finding{
 			Rule: finding.UnusableAddress, Place: one.At, Subject: subject, Certain: !l.mayChooseAddress(),

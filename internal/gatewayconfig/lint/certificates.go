@@ -112,7 +112,7 @@ func (d *Domain) fileOf(object objectName) cryptoFile {
 
 func (d *Domain) reportEmpty(file cryptoFile, class string) {
 	if d.mayBeEdited(file.path) { // The file keeps the place for a copy.
-		d.gaps.add("", finding.Doubt(file.path), finding.EmptyCertificate)
+		d.gaps.add(finding.Doubt("", file.path), finding.EmptyCertificate)
 		return
 	}
 	d.mistakef(finding.Finding{

@@ -73,7 +73,7 @@ func (d *Domain) checkQueue() {
 
 // noteUnreadFile records that the mistakes or the imports of a file are unknown.
 func (d *Domain) noteUnreadFile(file reachedFile) {
-	d.gaps.add(d.domain, localURL(file.name), finding.FileSyntax, finding.MissingImport)
+	d.gaps.add(finding.UnreadFile(d.domain, localURL(file.name)), finding.FileSyntax, finding.MissingImport)
 }
 
 func (d *Domain) checkContent(file reachedFile) {

@@ -21,7 +21,7 @@ func (l *Linter) mistakef(f finding.Finding, format string, args ...any) {
 	switch {
 	case !f.Certain:
 		f.Severity = cmp.Or(f.Severity, traits.Doubtful)
-		l.gaps.add(f.Subject.Domain, finding.Doubt(f.Subject.Name), f.Rule)
+		l.gaps.add(finding.Doubt(f.Subject.Domain, f.Subject.Name), f.Rule)
 	case l.Strict:
 		f.Severity = traits.Certain
 	default:

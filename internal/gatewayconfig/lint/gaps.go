@@ -24,11 +24,12 @@ type gaps struct {
 }
 
 // add records a gap for each rule. If a rule has no more room, one gap stands for all further gaps of that rule.
-func (g *gaps) add(domain, cause string, rules ...string) {
+func (g *gaps) add(place finding.Gap, rules ...string) {
 	for _, rule := range rules {
-		gap := finding.Gap{Domain: domain, Rule: rule, Cause: finding.Cause(cause)}
+		gap := place
+		gap.Rule = rule
 		if !g.has[gap] && !g.room.Take(rule) {
-			gap = finding.Gap{Rule: rule, Cause: finding.Limit}
+			gap = finding.Gap{Kind: finding.GapLimit, Rule: rule}
 		}
 		if !g.has[gap] {
 			g.has[gap] = true
@@ -50,13 +51,14 @@ func (d *Domain) noteInclude() {
 
 // Gaps says where the service may have mistakes that are not among the certain findings. Call it after all checks.
 func (l *Linter) Gaps() []finding.Gap {
-	l.gaps.add("", finding.Limit, l.Report.Overflowing...)
+	limit := finding.Gap{Kind: finding.GapLimit}
+	l.gaps.add(limit, l.Report.Overflowing...)
 	if l.parseCost > l.MaxParseCost {
-		l.gaps.add("", finding.Limit, cryptoRules...)
+		l.gaps.add(limit, cryptoRules...)
 	}
 	all := slices.Clone(l.gaps.list)
 	for _, domain := range slices.Sorted(maps.Keys(l.gaps.hiding)) {
-		all = append(all, finding.Gap{Domain: domain, Cause: finding.HiddenCommands, Count: l.gaps.hiding[domain]})
+		all = append(all, finding.Gap{Kind: finding.GapHiddenCommands, Domain: domain, Count: l.gaps.hiding[domain]})
 	}
 	return all
 }

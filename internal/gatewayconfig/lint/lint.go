@@ -293,7 +293,7 @@ func (d *Domain) checkFile(at finding.Place, url string, isKey, certain bool) {
 		return
 	}
 	if d.MayEditFiles && slices.Contains(d.copied[path.Base(name)], in) { // for example, a key from Vault
-		d.gaps.add(d.domain, finding.Doubt(url), finding.MissingFile)
+		d.gaps.add(finding.Doubt(d.domain, url), finding.MissingFile)
 		return
 	}
 	f := finding.Finding{

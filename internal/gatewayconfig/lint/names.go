@@ -194,8 +194,9 @@ func (n *names) use(u use) {
 func (d *Domain) checkNames() {
 	n := &d.names
 	if max(len(n.defined), len(n.uses)) >= maxNames {
-		d.gaps.add(d.domain, finding.Limit, finding.UnresolvedReference)
-		d.gaps.add(d.domain, finding.Limit, cryptoRules...)
+		limit := finding.Gap{Kind: finding.GapLimit, Domain: d.domain}
+		d.gaps.add(limit, finding.UnresolvedReference)
+		d.gaps.add(limit, cryptoRules...)
 	}
 	if d.Files.Unknown[filetree.Config.Path(d.domain, "")] || len(n.defined) >= maxNames {
 		return

@@ -204,7 +204,7 @@ func (l *Linter) CheckPorts(builtIn []int32) Ports {
 func (l *Linter) doubtExposedPorts(open []int32) {
 	for _, port := range expose.TargetPorts(l.Spec) {
 		if !slices.Contains(open, port) {
-			l.gaps.add("", finding.Doubt(strconv.Itoa(int(port))), finding.UnservedPort)
+			l.gaps.add(finding.Doubt("", strconv.Itoa(int(port))), finding.UnservedPort)
 		}
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
-// This file reads the rollout records of releases 0.0.4 and 0.1.0. A stable revision keeps its stored form until
+// This file reads the rollout records of releases 0.0.4 to 0.8.0. A stable revision keeps its stored form until
 // another revision becomes stable, so a record of any later release can contain such a revision.
 
 // migrate completes the support of a revision that release 0.1.0 has stored. spec is the revision's effective spec.
@@ -20,6 +20,13 @@ func migrate(r Revision, spec *v1beta3.DataPowerServiceSpec) Revision {
 		r.Support = traffic.AsStored(r.Support.Migrate(spec))
 	}
 	return r
+}
+
+// migrateGaps gives a kind to the gaps that the releases up to 0.8.0 have stored.
+func migrateGaps(r *Revision) {
+	for i, gap := range r.Gaps {
+		r.Gaps[i] = gap.Migrate(r.Checks)
+	}
 }
 
 // snapshotsDiffer compares the ConfigMaps of revisions without their hashes. Release 0.1.0 has stored only the names of

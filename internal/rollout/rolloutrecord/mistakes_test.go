@@ -65,7 +65,7 @@ func TestNewRulesNeitherBlockAnOldMistakeNorReleaseABlockedOne(t *testing.T) {
 	const rule = finding.MissingImport
 	spot := finding.Spot{Rule: rule}
 	blocked, old := Mistake{ID: "blocked", Spot: spot, Since: 1}, Mistake{ID: "old", Spot: spot, Since: 2}
-	renamed := []finding.Gap{{Cause: "an optional import", Rule: rule}}
+	renamed := []finding.Gap{{Kind: finding.GapUnreadFile, Rule: rule}}
 	require.True(t, mayHide(renamed, spot))
 	r := Record{Stable: &Revision{Hash: "a", Spec: []byte("{}"), Checks: 1, Gaps: renamed}}
 	r.Desired = Revision{Hash: "b", Checks: 1, Mistakes: []Mistake{blocked}, Gaps: renamed}

@@ -45,7 +45,7 @@ func (r Record) Encode() ([]byte, error) {
 	return zipped.Bytes(), nil
 }
 
-// DecodeRecord is the inverse of [Record.Encode].
+// DecodeRecord is the inverse of [Record.Encode]. It also converts the gaps of earlier releases.
 func DecodeRecord(data []byte) (Record, error) {
 	unzipped, err := gzip.NewReader(bytes.NewReader(data))
 	if err != nil {
@@ -65,7 +65,7 @@ func DecodeRecord(data []byte) (Record, error) {
 	if err != nil {
 		return Record{}, fmt.Errorf("decode the rollout record: %w", err)
 	}
-	return record, nil
+	return editRevisions(record, migrateGaps), nil
 }
 
 // listEntriesIn counts the entries of all lists in a JSON text. The options accept what [json.Unmarshal] accepts.

@@ -37,7 +37,7 @@ func TestAReturnBringsBackOnlyTheMistakesOfThePreviousRevision(t *testing.T) {
 	doubting := func(name string) func(*Record) {
 		return func(r *Record) {
 			unlisted(r)
-			r.Previous.Gaps = []finding.Gap{{Rule: finding.KeyMismatch, Cause: finding.Doubt(name)}}
+			r.Previous.Gaps = []finding.Gap{finding.Doubt("", name)}
 		}
 	}
 	for name, c := range map[string]struct {

@@ -195,7 +195,7 @@ func (l *Linter) checkLayers(domain v1beta3.Domain, assembled gatewayconfig.Resu
 	replaced := in.replacedFiles(domain)
 	l.reportReplaced(domain, replaced, in)
 	hidesCommands := func(gap finding.Gap) bool {
-		return gap.Cause == finding.HiddenCommands && gap.Domain == domain.Name
+		return gap.Kind == finding.GapHiddenCommands && gap.Domain == domain.Name
 	}
 	if assembled.Parts != nil && !assembled.HasOtherSources && !slices.ContainsFunc(assembled.Gaps, hidesCommands) {
 		l.reportUnusedObjects(domain, replaced, in)
