@@ -48,7 +48,7 @@ const (
 	ReasonPeeringIncompatible = "PeeringIncompatible"
 	// ReasonPeeringNotJoined says that a new gateway has not joined the running group of a peering.
 	ReasonPeeringNotJoined = "PeeringNotJoined"
-	// ReasonPeeringUnprotected says that an edit would erase a hand-written peering of two gateways, which is not
+	// ReasonPeeringUnprotected says that a change would erase a hand-written peering of two gateways, which is not
 	// monitored. So no gateway is replaced.
 	ReasonPeeringUnprotected = "PeeringUnprotected"
 )

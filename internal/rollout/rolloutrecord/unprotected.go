@@ -5,18 +5,23 @@ package rolloutrecord
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 )
 
-// erasesPeering reports whether the user's edit would erase a hand-written peering. One of two members cannot elect a
-// primary, so the data is lost unless the operator moves the primary before it replaces that pod.
+// erasesPeering reports whether the candidate must wait, because it would erase a hand-written peering. One of two
+// members cannot elect a primary, so the data is lost unless the operator moves the primary before it deletes that pod.
 func erasesPeering(r Record, o Observation) bool {
 	if !r.HasCandidate() || isAccepted(r, o) || !isUnprotectedPair(r, o) {
 		return false
 	}
-	return isNewEdit(r) && !hasBegunToReplace(r, o)
+	isRestart := r.Desired.Hash == r.Stable.Hash
+	goesBack := isUndoable(*r.Stable, r.Desired) && returnsToPrevious(r)
+	deadline, hasDeadline := renewalDeadline(r)
+	isDue := hasDeadline && !o.Now.Before(deadline)
+	return !isRestart && !goesBack && !isDue && !hasBegunToReplace(r, o)
 }
 
 // isUnprotectedPair reports whether both gateways would be replaced, and would lose data that the user wants.
@@ -35,9 +40,19 @@ func RestartLoss(r Record, o Observation) string {
 	return "a restart " + lossOfPair + howToMonitor(r, o) + howToAllowLoss(r, o)
 }
 
-// isNewEdit reports whether the candidate has an edit of the spec or of a ConfigMap that is no return to Previous.
-func isNewEdit(r Record) bool {
-	return haveSpecs(*r.Stable, r.Desired) && isUndoable(*r.Stable, r.Desired) && !returnsToPrevious(r)
+// renewalDeadline returns the time from which an expiry would do more harm than the loss of the data. That is the first
+// notice of a certificate that the candidate replaces. An edit has no deadline, because only the user may release it.
+func renewalDeadline(r Record) (deadline time.Time, exists bool) {
+	if isUndoable(*r.Stable, r.Desired) {
+		return time.Time{}, false
+	}
+	for _, old := range r.Stable.Certificates {
+		isReplaced := !slices.ContainsFunc(r.Desired.Certificates, old.IsSame)
+		if isReplaced && (!exists || old.Notice().Before(deadline)) {
+			deadline, exists = old.Notice(), true
+		}
+	}
+	return deadline, exists
 }
 
 // hasBegunToReplace reports whether gateways are being replaced already. Stopping that would replace them once more.
@@ -51,7 +66,7 @@ func hasBegunToReplace(r Record, o Observation) bool {
 func unprotectedPeering(r Record, o Observation, mistake string) rolloutstate.Verdict {
 	howToAccept := fmt.Sprintf(" ; to lose the data once: kubectl datapower rollout accept %s -n %s",
 		o.Service, r.Namespace)
-	message := "the change " + lossOfPair + howToMonitor(r, o) + howToAccept + howToAllowLoss(r, o)
+	message := "the change " + lossOfPair + whenItGoesOn(r) + howToMonitor(r, o) + howToAccept + howToAllowLoss(r, o)
 	if mistake != "" { // Accepting overrides both obstacles.
 		message = mistake + "; also, " + message
 	}
@@ -59,6 +74,15 @@ func unprotectedPeering(r Record, o Observation, mistake string) rolloutstate.Ve
 }
 
 const lossOfPair = "would erase the data of a hand-written peering of two gateways. "
+
+func whenItGoesOn(r Record) string {
+	deadline, hasDeadline := renewalDeadline(r)
+	if !hasDeadline {
+		return ""
+	}
+	return "The change waits only until " + deadline.UTC().Format(time.RFC3339) +
+		", because it replaces a certificate that expires soon after. "
+}
 
 func howToMonitor(r Record, o Observation) string {
 	return fmt.Sprintf("To keep the data, switch monitoring on: "+

@@ -4,10 +4,12 @@ package rolloutrecord
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/certificate"
 )
 
 // editedPair returns an edit of the spec, and two ready gateways with a hand-written peering.
@@ -24,7 +26,7 @@ func editedPair(isGated bool) (Record, Observation) {
 	return r, Observation{Service: "gw", Replicas: 2, Pods: []Pod{pod, pod}, Set: set}
 }
 
-func TestOnlyANewEditOfAnUnmonitoredPairIsBlocked(t *testing.T) {
+func TestOnlyAChangeThatWouldEraseAnUnmonitoredPairIsBlocked(t *testing.T) {
 	type change func(*Record, *Observation)
 	withoutEdit := func(more func(r *Record)) change {
 		return func(r *Record, _ *Observation) {
@@ -48,6 +50,14 @@ func TestOnlyANewEditOfAnUnmonitoredPairIsBlocked(t *testing.T) {
 		"the template is held": {func(r *Record, o *Observation) {
 			o.Set.Plan = Plan{Hash: r.Desired.Hash, Stage: HoldDesired}
 		}, true},
+		"a renewal": {withoutEdit(func(r *Record) {
+			r.Stable.Secrets, r.Desired.Secrets = before, after
+		}), true},
+		"a renewal beside an equal Previous": {withoutEdit(func(r *Record) {
+			r.Previous = &Revision{Hash: "c", Spec: r.Stable.Spec}
+			r.Stable.Secrets, r.Desired.Secrets = before, after
+		}), true},
+		"a site change": {withoutEdit(func(r *Record) { r.Desired.Site = "new" }), true},
 		"another Previous": {func(r *Record, _ *Observation) {
 			r.Previous = &Revision{Hash: "c", Spec: []byte(`{"debug":true}`)}
 		}, true},
@@ -61,13 +71,10 @@ func TestOnlyANewEditOfAnUnmonitoredPairIsBlocked(t *testing.T) {
 		"a manual partition": {func(r *Record, _ *Observation) {
 			r.Policy = Policy{Manual: true, Partition: 1}
 		}, false},
-		"no running gateway": {func(_ *Record, o *Observation) { o.Pods = []Pod{{Revision: "old"}} }, false},
-		"an older record":    {func(r *Record, _ *Observation) { r.Stable.HasReplicatedPeering = false }, false},
-		"a removed peering":  {func(r *Record, _ *Observation) { r.Desired.HasReplicatedPeering = false }, false},
-		"a renewal": {withoutEdit(func(r *Record) {
-			r.Stable.Secrets, r.Desired.Secrets = before, after
-		}), false},
-		"a site change":        {withoutEdit(func(r *Record) { r.Desired.Site = "new" }), false},
+		"no running gateway":   {func(_ *Record, o *Observation) { o.Pods = []Pod{{Revision: "old"}} }, false},
+		"an older record":      {func(r *Record, _ *Observation) { r.Stable.HasReplicatedPeering = false }, false},
+		"a removed peering":    {func(r *Record, _ *Observation) { r.Desired.HasReplicatedPeering = false }, false},
+		"a restart":            {withoutEdit(func(r *Record) { r.Desired.Hash = r.Stable.Hash }), false},
 		"a return to Stable":   {func(r *Record, _ *Observation) { r.Desired = *r.Stable }, false},
 		"a return to Previous": {func(r *Record, _ *Observation) { r.Previous = new(r.Desired) }, false},
 		"a return to Previous after a renewal": {func(r *Record, _ *Observation) {
@@ -107,4 +114,57 @@ func TestABlockedEditInManualModeKeepsTheStableTemplate(t *testing.T) {
 	assert.Equal(t, UseStable, plan.Stage)
 	o.Accepted = plan.Withheld
 	assert.Equal(t, UseDesired, Decide(r, o).Stage)
+}
+
+func TestARenewalWaitsUntilACertificateThatItReplacesExpiresSoon(t *testing.T) {
+	start := time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
+	validFor := func(url string, days int) certificate.Use {
+		return certificate.Use{URL: url, NotBefore: start.Unix(), NotAfter: start.AddDate(0, 0, days).Unix()}
+	}
+	kept, first, second := validFor("kept", 340), validFor("a", 365), validFor("b", 400)
+	due := time.Date(2030, 12, 2, 0, 0, 0, 0, time.UTC)
+	for _, isGated := range []bool{true, false} {
+		edit, o := editedPair(isGated)
+		edit.Stable.Secrets, edit.Desired.Secrets = map[string]string{"tls": "1"}, map[string]string{"tls": "2"}
+		edit.Stable.Certificates = []certificate.Use{kept, first, second}
+		edit.Desired.Certificates = []certificate.Use{kept, validFor("a", 800), validFor("b", 800)}
+		renewal := edit
+		renewal.Desired.Spec = edit.Stable.Spec
+
+		o.Now = due.Add(-time.Second)
+		plan := Decide(renewal, o)
+		assert.Equal(t, Blocked, plan.State, "a certificate that stays releases nothing")
+		assert.Contains(t, plan.Verdict.Message, "2030-12-02T00:00:00Z")
+
+		o.Now = due
+		assert.NotEqual(t, Blocked, Decide(renewal, o).State)
+		plan = Decide(edit, o)
+		assert.Equal(t, Blocked, plan.State, "the date releases no edit")
+		assert.NotContains(t, plan.Verdict.Message, "2030")
+
+		renewal.Desired.Certificates = edit.Stable.Certificates
+		plan = Decide(renewal, o)
+		assert.Equal(t, Blocked, plan.State, "the renewal replaces no recorded certificate")
+		assert.NotContains(t, plan.Verdict.Message, "2030")
+	}
+}
+
+func TestASiteChangeThatWouldEraseAPairWaitsWithoutAPlace(t *testing.T) {
+	for _, skipsQueue := range []bool{true, false} {
+		r, o := editedPair(false)
+		o.SkipsQueue = skipsQueue
+		site := r.Desired
+		site.Name, site.Spec, site.Site = "", r.Stable.Spec, "new"
+		r.Desired = *r.Stable
+		r = Next(r, o, &Change{Revision: site, Namespace: "prod", PreviousReplicas: 2})
+		plan := Decide(r, o)
+		assert.Equal(t, UseStable, plan.Stage)
+		assert.Equal(t, datapower.ReasonPeeringUnprotected, plan.Obstacle.Reason)
+		assert.False(t, MayTakePlace(r, o))
+
+		o.Accepted = plan.Withheld
+		r = Next(r, o, nil)
+		_, plan = Conclude(r, o, Answers{IsPlaceGranted: MayTakePlace(r, o)})
+		assert.Equal(t, UseDesired, plan.Stage)
+	}
 }

@@ -9,6 +9,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 )
 
@@ -55,8 +56,11 @@ func (p Plan) ObstacleAdvice(service metav1.Object) string {
 	if !p.Obstacle.Rejected() {
 		return ""
 	}
-	return "a site change cannot begin: " + p.Obstacle.Message + "; to override this check, run " +
-		Command("accept", service)
+	advice := "a site change cannot begin: " + p.Obstacle.Message
+	if p.Obstacle.Reason == datapower.ReasonPeeringUnprotected { // The message has its own commands.
+		return advice
+	}
+	return advice + "; to override this check, run " + Command("accept", service)
 }
 
 // RestoreCommand returns the command after which the operator restores the [Plan.BlockingSecrets], or "".
