@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/utils/ptr"
 
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/traffic"
 )
@@ -28,17 +29,26 @@ const (
 
 // EarlierNeeds returns the needs on which a newly rendered revision with a hash can fall back, the newest first.
 func EarlierNeeds(r Record, hash string) []traffic.Needs {
-	var earlier []traffic.Needs
-	for _, use := range InUse(r, nil) {
-		earlier = append(earlier, ptr.Deref(use.Support, traffic.Needs{}))
+	earlier := []traffic.Needs{needsToday(r.Desired)}
+	if r.HasCandidate() {
+		earlier = append(earlier, needsToday(*r.Stable))
 	}
 	// An undo returns to Previous. The revert of a renewal or of a site change returns to Replaced.
 	for _, former := range []*Revision{r.Replaced, r.Previous} {
 		if former != nil && former.Hash == hash {
-			earlier = append(earlier, former.Needs())
+			earlier = append(earlier, needsToday(*former))
 		}
 	}
 	return earlier
+}
+
+// needsToday leaves out the trust of an earlier edition of the checks. If the present edition finds a trusted target
+// unserved, the gateways are still the same, so an upgrade must not take the target's entry out of the Service.
+func needsToday(r Revision) traffic.Needs {
+	if r.Checks > 0 && r.Checks < finding.TraitsOf(finding.UnservedPort).Since {
+		return r.Needs().WithoutTrust()
+	}
+	return r.Needs()
 }
 
 // correctSupport applies to all revisions what a deployment says about their needs. previous are the needs of the

@@ -7,9 +7,11 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/traffic"
 	"github.com/datapower-operator/datapower-operator/internal/service/expose"
 )
@@ -52,4 +54,44 @@ func TestOnlyAPortWithoutClientsWaitsForTheListenerInTheNewFiles(t *testing.T) {
 		assert.Equal(t, test.expected, published, name)
 		assert.True(t, IsArranged(r, o), name)
 	}
+}
+
+func TestAPublishedEntryStaysWhenOnlyNewerChecksFindItsTargetUnserved(t *testing.T) {
+	entry := func(port, target int32) expose.Entry {
+		return expose.Entry{ServicePort: corev1.ServicePort{
+			Name: fmt.Sprint("p", port), Port: port, TargetPort: intstr.FromInt32(target), Protocol: corev1.ProtocolTCP,
+		}}
+	}
+	type entries = []expose.Entry
+	o := Observation{Pods: ready("a", "a"), Replicas: 2, Writes: AllObjects}
+	deploy := func(r Record, name string, edition int, wanted entries, unserved ...int32) Record {
+		revision := named(name)
+		revision.Checks = edition
+		revision.Support = traffic.AsStored(traffic.NeedsOf(traffic.Wanted{
+			Entries: wanted, Open: []int32{8080}, Unserved: unserved,
+		}, EarlierNeeds(r, revision.Hash)...))
+		r, _ = Conclude(Next(r, o, &Change{Revision: revision, PreviousReplicas: 2}), o, Answers{})
+		return r
+	}
+	first := entries{entry(80, 8080)}
+	start := Record{Stable: new(named("a")), Desired: named("a")}
+	for name, published := range map[string]entries{
+		"a moved target":                {entry(80, 8081)},
+		"a replaced port":               {entry(81, 8081)},
+		"beside a port that is trusted": {entry(80, 8081), entry(90, 9000)},
+	} {
+		for _, desired := range []string{"a", "a site change"} {
+			r := deploy(deploy(start, "a", 6, first), "a", 6, published)
+			require.Equal(t, published, r.Arranged.Entries, name)
+			for range 2 {
+				r = deploy(r, desired, finding.Edition, published, 8081)
+				assert.Equal(t, published, r.Arranged.Entries, "%s, %s", name, desired)
+			}
+		}
+	}
+
+	moved := entries{entry(80, 8081)}
+	r := deploy(deploy(start, "a", finding.Edition, first), "a", finding.Edition, moved)
+	r = deploy(r, "without the image", finding.Edition, moved, 8081)
+	assert.Equal(t, first, r.Desired.Needs().Entries, "an edit that ends the trust brings the served target back")
 }

@@ -60,10 +60,14 @@ func NeedsOf(wanted Wanted, earlier ...Needs) Needs {
 		PullSecrets: wanted.PullSecrets, RunsAsRoot: wanted.RunsAsRoot,
 	}
 	for _, other := range earlier {
-		for _, former := range [][]expose.Entry{other.Entries, other.Former} {
-			n.Entries = holdBack(n.Entries, former, isUnserved, proven.Serves)
-			n.Former = holdBack(n.Former, former, not(proven.Serves), proven.Serves)
-		}
+		// An entry that had no listener before is not the mistake of this revision, and stays published.
+		stays := func(e expose.Entry) bool { return isUnserved(e) && other.hasWithoutListener(e) }
+		losesListener := func(e expose.Entry) bool { return isUnserved(e) && !stays(e) }
+		lacksProof := func(e expose.Entry) bool { return !proven.Serves(e) && !stays(e) }
+		n.Entries = holdBack(n.Entries, other.Entries, isUnserved, proven.Serves)
+		n.Entries = holdBack(n.Entries, other.Former, losesListener, proven.Serves)
+		n.Former = holdBack(n.Former, other.Entries, not(proven.Serves), proven.Serves)
+		n.Former = holdBack(n.Former, other.Former, lacksProof, proven.Serves)
 	}
 	for _, e := range n.Entries {
 		if !proven.Serves(e) && !isUnserved(e) { // The user knows best where the inputs prove nothing.
@@ -79,6 +83,17 @@ func NeedsOf(wanted Wanted, earlier ...Needs) Needs {
 	if len(n.Trusted) == 0 {
 		n.Former = nil
 	}
+	return n
+}
+
+// hasWithoutListener reports whether n has an entry for the same target, but neither opens nor trusts that target.
+func (n Needs) hasWithoutListener(e expose.Entry) bool {
+	return !n.Serves(e) && slices.ContainsFunc(n.Entries, e.SameTarget)
+}
+
+// WithoutTrust returns the needs with only the open ports that the files prove.
+func (n Needs) WithoutTrust() Needs {
+	n.Open = filter(n.Open, func(port int32) bool { return !slices.Contains(n.Trusted, port) })
 	return n
 }
 
@@ -135,10 +150,7 @@ func (n Needs) Beside(desired Needs) Needs {
 // WithEntriesOf returns the needs of the stable revision while only a site change separates it from the desired one.
 // Both revisions then have the same listeners, unless a chart value has moved one, so an edit of an entry fits both.
 func (n Needs) WithEntriesOf(desired Needs) Needs {
-	proven := func(needs Needs) []int32 {
-		return filter(needs.Open, func(port int32) bool { return !slices.Contains(needs.Trusted, port) })
-	}
-	if !slices.Equal(proven(n), proven(desired)) || !maps.Equal(n.Classes, desired.Classes) {
+	if !slices.Equal(n.WithoutTrust().Open, desired.WithoutTrust().Open) || !maps.Equal(n.Classes, desired.Classes) {
 		return n
 	}
 	desired.PullSecrets = n.PullSecrets
