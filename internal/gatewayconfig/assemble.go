@@ -128,8 +128,8 @@ func newAssembler(ctx context.Context, in Input, share int) *assembler {
 	mayEditFiles := lacksPrograms || lint.MayEditFiles(in.Spec, programs)
 	a.linter = lint.New(lint.Options{
 		Spec: in.Spec, Service: a.service, Files: a.Tree, Report: a.Report, Strict: in.Strict,
-		HasOtherSources: mayEditFiles || a.mayHaveOtherSources(), MayEditFiles: mayEditFiles,
-		Scripts: scripts, LacksPrograms: lacksPrograms,
+		HasOwnImageOrVolume: a.mayHaveOtherSources(), MayEditFiles: mayEditFiles,
+		Scripts: scripts, LacksPrograms: lacksPrograms, Programs: programs,
 		MaxPackageBytes: importpackage.MaxBytes / a.share, ReadScript: in.ReadScript,
 		MaxParseCost: lint.MaxParseCost / a.share, Now: in.Now, Stopped: a.stopped,
 	})
@@ -194,7 +194,7 @@ func (a *assembler) assemble() Result {
 	result := Result{
 		Passwords: passwords, Ports: ports, DefinesPeering: a.linter.DefinesPeering || a.mayWritePeering(),
 		Certificates: a.linter.Certificates(), CryptoDigest: a.linter.CryptoDigest(), Gaps: a.linter.Gaps(),
-		HasOtherSources:      a.linter.HasOtherSources,
+		HasOtherSources:      a.linter.HasOtherSources(),
 		HasReplicatedPeering: a.linter.HasReplicatedPeering() || a.writesReplicatedPeering(),
 	}
 	a.linter = nil // Its names keep the text of the commands in memory.

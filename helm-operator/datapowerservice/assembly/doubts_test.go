@@ -72,13 +72,14 @@ func revisionOf(t *testing.T, name string, in gatewayconfig.Input) rolloutrecord
 func isBlocked(stable, desired rolloutrecord.Revision) bool {
 	pod := rolloutstate.Pod{Revision: stable.Name, Started: time.Unix(1, 0)}
 	o := rolloutrecord.Observation{Replicas: 2, Now: time.Now(), Pods: []rolloutstate.Pod{pod, pod}}
-	record := rolloutrecord.Record{Stable: &stable, Desired: desired}
+	record := rolloutrecord.Record{Stable: &stable, Desired: desired, IsMonitored: true}
 	return rolloutrecord.Decide(record, o).State == rolloutstate.Blocked
 }
 
 // The traits of a mistake on which a doubt can depend.
 const (
-	isMissing     = "something is missing"
+	isMissing     = "an object or a listener is missing"
+	isMissingFile = "a file is missing"
 	isPlaceholder = "a placeholder"
 	inCommands    = "in the commands"
 	inLocal       = "in a file of local:"
@@ -114,7 +115,7 @@ func certainMistakes(t *testing.T) []certainMistake {
 		with(finding.RemovedValue, markedCommand, nil),
 		with(finding.FileSyntax, script, files{"local/m.js": "{"}, inLocal, inScript),
 		with(finding.FileSyntax, "filter local:///m.xsl", files{"local/m.xsl": "<a>"}, inLocal),
-		with(finding.MissingImport, script, files{"local/m.js": "require('./absent')"}, isMissing),
+		with(finding.MissingImport, script, files{"local/m.js": "require('./absent')"}, isMissingFile),
 		with(finding.ConflictMarker, "<<<<<<< HEAD", nil, inCommands),
 		with(finding.InvalidNumber, "source-http m\n port 80800\nexit", nil, inCommands),
 		with(finding.InvalidNumber, "source-http m\n port ${PORT}\nexit", nil, isPlaceholder),
@@ -123,12 +124,13 @@ func certainMistakes(t *testing.T) []certainMistake {
 		with(finding.InvalidValue, "sskey m cert:///m.key", files{"cert/m.key": ""}, inCerts),
 		with(finding.InvalidFile, unread.Commands(), files{"local/m.tgz": string(packed)}, inLocal),
 		with(finding.UnclosedQuote, `summary "m`, nil, inCommands),
-		with(finding.MissingFile, "filter local:///absent.xsl", nil, isMissing),
+		with(finding.MissingFile, "filter local:///absent.xsl", nil, isMissingFile),
 		with(finding.UndefinedObject, "mpgw m\n front-protocol absent\nexit", nil, isMissing),
 		with(finding.UnresolvedReference, "rule m\n action absent\nexit", nil, isMissing),
 		with(finding.UnclosedObject, "source-http m\n port 9000\nmpgw m\n type x\nexit", nil, inCommands),
 		with(finding.InvalidCertificate, "certificate m cert:///m.crt", files{"cert/m.crt": otherKey}, inCerts),
 		{finding.UnservedPort, part{spec: "expose: {ports: [{name: m, port: 9001}]}"}, []string{isMissing}},
+		{finding.UnservedPort, part{spec: "expose: {ports: [{name: m, port: 9443}]}"}, []string{isMissing}},
 		with(finding.CertificateDates, "certificate m cert:///m.crt\nvalcred m\n certificate m\nexit",
 			files{"cert/m.crt": expired}),
 		with(finding.DuplicatePort, served("m", "port 9000")+served("n", "port 9000"), nil, inCommands),
@@ -148,10 +150,14 @@ type doubt struct {
 func doubts() map[string]doubt {
 	type files = map[string]string
 	const root = "/opt/ibm/datapower/"
-	running := func(command string, excuses ...string) doubt {
+	copying := func(command string, excuses ...string) doubt {
 		spec := fmt.Sprintf("initCmds: [%q]", command)
 		return doubt{spec: spec, excuses: append(excuses, isMissing, isPlaceholder)}
 	}
+	running := func(command string, excuses ...string) doubt {
+		return copying(command, append(excuses, isMissingFile)...)
+	}
+	anyMissing := []string{isMissing, isMissingFile}
 	repeated := func(format string) (commands string) {
 		var all strings.Builder
 		for i := range finding.MaxListed + 100 {
@@ -169,26 +175,27 @@ func doubts() map[string]doubt {
 	program.files = files{"tools/edit": "#!/bin/sh\ncd " + root + "drouter/local/shop\nsed -i s/a/b/ *\n"}
 	return map[string]doubt{
 		"none":               {},
-		"a new folder":       running("mkdir -p " + root + "root/secure/sharedcerts"),
+		"a new folder":       copying("mkdir -p " + root + "root/secure/sharedcerts"),
 		"an unknown script":  running("/mnt/prepare"),
-		"another file":       running("cp /vault/d.key " + root + "root/secure/usrcerts/shop/"),
+		"another file":       copying("cp /vault/d.key " + root + "root/secure/usrcerts/shop/"),
 		"another folder":     running("cp /vault/* " + root + "root/secure/sharedcerts/"),
 		"copied keys":        running("cp /vault/* "+root+"root/secure/usrcerts/shop/", inCerts),
 		"edited scripts":     running("sed -i s/a/b/ $LOCAL/*.js", inScript),
 		"edited commands":    running("sed -i s/a/b/ "+root+"drouter/config/shop/shop.cfg", inCommands),
 		"a program":          program,
 		"removed initCmds":   {part: running("/mnt/prepare").part, after: &part{}},
-		"an image":           {part: image, excuses: []string{isMissing}},
+		"an image":           {part: image, excuses: anyMissing},
 		"a removed image":    {part: image, after: &part{}},
-		"a volume":           {part: volume, excuses: []string{isMissing}},
+		"a volume":           {part: volume, excuses: anyMissing},
 		"a removed volume":   {part: volume, after: &part{}},
-		"an include":         {part: part{commands: "exec store:///d.cfg"}, excuses: []string{isMissing}},
+		"an include":         {part: part{commands: "exec store:///d.cfg"}, excuses: anyMissing},
+		"a sequence":         {part: part{commands: "config-sequence d\nexit"}, excuses: []string{finding.UnservedPort}},
 		"a condition":        {part: part{commands: "%if% isfile temporary:///d\nstatistics\n%endif%"}},
 		"a malformed file":   {part: malformed},
 		"a corrected file":   {part: malformed, after: &corrected},
 		"a corrected doubt":  {part: part{spec: image.spec, commands: "filter local:///d.xsl"}, after: &part{}},
 		"many warnings":      {part: part{commands: repeated("gateway-peering d%d\n max-memory 1\nexit")}},
-		"many other doubts":  {part: manyDoubts, excuses: []string{isMissing}},
+		"many other doubts":  {part: manyDoubts, excuses: anyMissing},
 		"many other certain": {part: part{commands: repeated("%d \"")}, excuses: []string{finding.UnclosedQuote}},
 	}
 }
@@ -223,8 +230,9 @@ func checkDoubt(t *testing.T, d doubt, sample part, mistakes []certainMistake) {
 	if d.after != nil {
 		after = *d.after
 	}
-	stable := revisionOf(t, "old", joined(t, "", d.part, sample))
-	for _, suffix := range []string{"", "-renamed"} {
+	for suffix, builtIn := range map[string]string{"": "", "-renamed": shapes.BuiltInObjects} {
+		sample := part{sample.spec, sample.commands + "\ntop\n" + builtIn, sample.files}
+		stable := revisionOf(t, "old", joined(t, "", d.part, sample))
 		assert.False(t, isBlocked(stable, revisionOf(t, "new", joined(t, suffix, after, sample))), "without a mistake")
 		for _, m := range mistakes {
 			isExcused := slices.ContainsFunc(d.excuses, func(trait string) bool {
@@ -234,6 +242,29 @@ func checkDoubt(t *testing.T, d doubt, sample part, mistakes []certainMistake) {
 			assert.Equal(t, !isExcused, isBlocked(stable, desired), "%s%s: %.60q", m.rule, suffix, m.commands)
 		}
 	}
+}
+
+func TestARemovedIncludeOrConditionExcusesNoMistakeInAFile(t *testing.T) {
+	for _, commands := range []string{"exec store:///d.cfg", "%if% isfile temporary:///d\nstatistics\n%endif%"} {
+		stable := revisionOf(t, "old", joined(t, "", part{commands: commands}))
+		for _, m := range certainMistakes(t) {
+			blocks := slices.Contains([]string{finding.FileSyntax, finding.MissingImport, finding.RemovedValue}, m.rule)
+			blocks = blocks || m.rule == finding.InvalidFile // An unread package hides commands, so no gap is closed.
+			desired := revisionOf(t, "new", joined(t, "", m.part))
+			assert.Equal(t, blocks, isBlocked(stable, desired), "%s without %q", m.rule, commands)
+		}
+	}
+}
+
+func TestAnOldMistakeThatTheSixthEditionMissedStopsNoChange(t *testing.T) {
+	port := part{spec: "expose: {ports: [{name: m, port: 9001}]}", commands: shapes.BuiltInObjects}
+	desired := revisionOf(t, "new", joined(t, "", port))
+	require.Len(t, desired.Mistakes, 1)
+	stable := revisionOf(t, "old", joined(t, "", port))
+	stable.Mistakes = nil
+	assert.True(t, isBlocked(stable, desired))
+	stable.Checks = 6
+	assert.False(t, isBlocked(stable, desired))
 }
 
 func TestTheListOfCertainMistakesHasEachRuleThatStopsAChange(t *testing.T) {

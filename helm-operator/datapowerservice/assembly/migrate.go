@@ -38,9 +38,6 @@ func legacyIdentity(f finding.Finding) (id, messagePart string) {
 		scheme, _, _ := strings.Cut(s.Name, ":")
 		message = fmt.Sprintf("no input has the file %q: add it to %s of domain %s, or correct the URL",
 			s.Name, legacyFields[scheme], s.Domain)
-	case finding.UnservedPort:
-		message = "spec.expose sends clients to port " + s.Name + ", but no command opens that port: " +
-			"add a handler with this port, or correct targetPort"
 	case finding.InvalidValue:
 		return "", fmt.Sprintf("Secret %s, key %s: is empty, but ", f.Name, f.Key)
 	case finding.InvalidFile:

@@ -75,6 +75,9 @@ func SpotOf(f Finding) Spot {
 	return spot
 }
 
+// rulesOfFiles find mistakes in the content of a file. Commands that hide other commands excuse none of these mistakes.
+var rulesOfFiles = []string{RemovedValue, FileSyntax, MissingImport}
+
 // Hides reports whether the gap can hide a mistake.
 func (g Gap) Hides(spot Spot) bool {
 	if !fits(g.Domain, spot.Domain) || (g.Rule != "" && g.Rule != spot.Rule) {
@@ -88,7 +91,7 @@ func (g Gap) Hides(spot Spot) bool {
 	case GapUnreadFile:
 		return fits(g.Hash, spot.FileHash)
 	case GapHiddenCommands:
-		return spot.Rule != RemovedValue // The search for markers reads every file, whatever the commands do.
+		return !slices.Contains(rulesOfFiles, spot.Rule)
 	}
 	return false
 }

@@ -32,12 +32,12 @@ func TestTheStoredGapsOfEarlierEditionsHideOnlyWhatTheyCould(t *testing.T) {
 		{5, ofFile + `"cause":"uncertain local:///b.js"`, false, false},
 		{5, ofFile + `"cause":"local:///a.js"`, true, false},
 		{5, ofFile + `"cause":"local:///b.js"`, false, false},
-		{5, `"domain":"shop","cause":"1 in ConfigMap a, key b"`, true, true},
+		{5, `"domain":"shop","cause":"1 in ConfigMap a, key b"`, false, true},
 		{6, ofFile + `"cause":"uncertain 438c48a4"`, true, false},
 		{6, ofFile + `"cause":"uncertain 0123abcd"`, false, false},
 		{6, ofFile + `"cause":"local:///a.js"`, true, false},
 		{6, ofFile + `"cause":"limit"`, true, false},
-		{6, `"domain":"shop","cause":"hidden commands","count":2`, true, true},
+		{6, `"domain":"shop","cause":"hidden commands","count":2`, false, true},
 		{7, `"kind":"Unknown"`, false, false},
 	} {
 		var stored finding.Gap

@@ -5,7 +5,7 @@ package finding
 // Edition numbers the set of rules. Increase it with each change that adds a rule or lets a rule find more, and give
 // that rule the new number in [Traits.Since]. Otherwise an upgrade could treat an old mistake of a running service as
 // a new one, and stop that service's changes. The number does not depend on releases.
-const Edition = 6
+const Edition = 7
 
 // Effect says what the operator does with a change that adds a certain finding. A doubtful finding stops nothing.
 type Effect int
@@ -63,7 +63,7 @@ var Rules = []Traits{
 	{EmptyCertificate, LeftToCanary, Error, Warning, 6},
 	{DuplicatePort, LeftToCanary, Error, Warning, 6},
 	{UnusableAddress, LeftToCanary, Error, Warning, 6},
-	{UnservedPort, LeftToCanary, Warning, "", 0},
+	{UnservedPort, LeftToCanary, Warning, "", 7},
 	// The operator compares the dates by itself, because the result depends on the time.
 	{CertificateDates, Blocked, Error, Warning, 0},
 

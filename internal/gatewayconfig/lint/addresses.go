@@ -45,7 +45,7 @@ func (l *Linter) checkAddress(one listener.Listener) {
 	const foreign = "%q listens on %s, but a pod does not have that address: %s"
 	subject := finding.Subject{Domain: one.Domain, Class: one.Command, Name: one.Name}
 	_, notAnAddress := netip.ParseAddr(one.Address)
-	mayDefineAlias := l.HasOtherSources || l.lacksCommands() || l.hasHiddenCommands
+	mayDefineAlias := l.HasOtherSources() || l.lacksCommands() || l.hasHiddenCommands
 	switch {
 	case !one.HasForeignAddress():
 	case l.mayEditCommands(one.Domain): // The script may write the pod's address.

@@ -18,7 +18,7 @@ const maxSearchBytes = 1 << 30
 // mayUseCertificate reports whether anything besides its own definition has the name of a certificate. A script can
 // choose a certificate by its name, so each file of local: counts.
 func (d *Domain) mayUseCertificate(name string) bool {
-	if d.incomplete || d.lacksFiles() {
+	if d.isIncomplete() || d.lacksFiles() {
 		return true
 	}
 	mentions := 0

@@ -38,7 +38,7 @@ func (d *Domain) Finish(sources []Source) {
 		}
 	}
 	if d.domain == command.DefaultDomain {
-		d.hasHiddenCommands = d.incomplete
+		d.hasHiddenCommands = d.isIncomplete()
 	}
 	d.checkNames()
 	d.checkCrypto()
@@ -69,7 +69,7 @@ func (f *commandFile) check(s command.Statement) {
 		f.notePolling(f.PlaceOf(s.Line), s.Word(0), s.Word(1))
 	}
 	if s.Word(0) == "import-package" && !f.readPackages[s.Word(1)] {
-		f.incomplete = true // The gateway may import the package without import-execute.
+		f.hasInclude = true // The gateway may import the package without import-execute.
 		f.noteHiddenCommands()
 	}
 	if !s.IsObject {

@@ -97,15 +97,22 @@ func (d *Domain) checkContent(file reachedFile) {
 	}
 	for _, imported := range result.Imports {
 		if missing := d.follow(file, imported); missing != "" {
-			isNeeded := !imported.Optional && !d.mayNotRun
-			mayGet := func(spelling string) bool { return d.mayGetFile(filetree.Local, spelling) }
+			isNeeded := !imported.Optional && !d.mayNotRun && !d.supply.files[own]
 			d.mistakef(finding.Finding{
 				Rule: finding.MissingImport, Place: placeIn(entry, imported.Line), NamedFile: namedFile,
-				Certain: isNeeded && !slices.ContainsFunc(spellings(file.format, missing), mayGet),
+				Certain: isNeeded && !d.mayGetImport(file.format, imported.Location, missing),
 				Subject: finding.Subject{Domain: d.domain, Name: localURL(missing)},
 			}, "%s: %s", nameAt(entry, name, imported.Line), d.describeMissing(missing))
 		}
 	}
+}
+
+// mayGetImport reports whether the gateway may find a file that [Domain.follow] has not found under its name.
+func (d *Domain) mayGetImport(format syntax.Format, location, name string) bool {
+	mayGet := func(spelling string) bool { return d.mayGetFile(filetree.Local, spelling) }
+	isCopied := func(spelling string) bool { return d.isCopied(filetree.Local, spelling) }
+	mayBeAtTop := format == syntax.Script && slices.ContainsFunc(spellings(format, location), isCopied)
+	return mayBeAtTop || slices.ContainsFunc(spellings(format, name), mayGet)
 }
 
 // CheckOtherFiles parses the files of local: that no command reaches, because the running gateway may choose them. Such

@@ -124,8 +124,10 @@ func TestOtherSourcesMayAddOrChangeFiles(t *testing.T) {
 	for spec, want := range map[string]string{
 		"image: own": mayAdd,
 		`initCmds: ["echo hello", "ulimit -n 4096; sleep 1", "echo $HOSTNAME >/tmp/b.xsl"]`: certain,
-		`initCmds: ["cp /mnt/a` + folder + `"]`:                                             mayAdd,
-		`initCmds: ["cp /mnt/b.xsl` + folder + `/billing"]`:                                 mayAdd,
+		`initCmds: ["cp /mnt/a` + folder + `"]`:                                             certain,
+		`initCmds: ["cp -r /mnt/a` + folder + `"]`:                                          mayAdd,
+		`initCmds: ["cp /mnt/b.xsl` + folder + `/billing"]`:                                 certain,
+		`initCmds: ["cp -p /mnt/b.xsl` + folder + `/billing"]`:                              mayAdd,
 		`initCmds: ["cp /mnt/*` + folder + `/shop"]`:                                        mayEdit,
 		`initCmds: ["sed -i s/a/b/ $LOCAL/a.xsl"]`:                                          mayAdd,
 		`initCmds: ["sed -i s/a/b/ \"${LOCAL}\"/b.xsl"]`:                                    mayEdit,

@@ -10,7 +10,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 )
 
@@ -58,11 +57,4 @@ func (l *Linter) noteVisibleDomains(s command.Statement) {
 			l.visible[name] = append(l.visible[name], c.Word(1))
 		}
 	}
-}
-
-// mayGetFile reports whether the gateway may find a file that the domain's own inputs lack. IBM documents that a domain
-// can read the local: of a visible domain, but no record shows the form of such a URL.
-func (d *Domain) mayGetFile(in filetree.Area, name string) bool {
-	hasFile := func(domain string) bool { return d.Files.Has(in.Path(domain, name)) }
-	return d.incomplete || (in == filetree.Local && slices.ContainsFunc(d.visible[d.domain], hasFile))
 }

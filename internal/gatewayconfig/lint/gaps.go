@@ -44,7 +44,7 @@ func (d *Domain) noteHiddenCommands() { d.gaps.hiding[d.domain]++ }
 
 // noteInclude records unknown commands that run at this point, and that may add or change any object of the domain.
 func (d *Domain) noteInclude() {
-	d.incomplete = true
+	d.hasInclude = true
 	d.noteHiddenCommands()
 	d.listeners.NoteInclude(d.domain)
 }

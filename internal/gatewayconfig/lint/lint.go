@@ -39,13 +39,15 @@ type Options struct {
 	Report  *finding.Report
 	// Strict makes errors of certain mistakes.
 	Strict bool
-	// HasOtherSources is true if the gateway may get files or commands that no input shows.
-	HasOtherSources bool
+	// HasOwnImageOrVolume is true if a custom image or a volume may add files or commands.
+	HasOwnImageOrVolume bool
 	// MayEditFiles is the result of [MayEditFiles]. It casts doubt on placeholders, and on the files that Scripts name.
 	MayEditFiles bool
 	// Scripts are initCmds and the programs of extraExe. If LacksPrograms is true, they may name any file.
 	Scripts       []string
 	LacksPrograms bool
+	// Programs are the names of the programs of extraExe.
+	Programs []string
 	// ReadScript is nil if scripts are not checked.
 	ReadScript syntax.ScriptReader
 	// MaxPackageBytes bounds the XML that is inspected. The objects of further packages count as unknown.
@@ -57,6 +59,9 @@ type Options struct {
 	// Stopped reports whether the caller no longer needs the findings.
 	Stopped func() bool
 }
+
+// HasOtherSources reports whether the gateway may get files or commands that no input shows.
+func (o Options) HasOtherSources() bool { return o.HasOwnImageOrVolume || o.MayEditFiles }
 
 // Linter checks one service. Give each [Domain] its commands in the order in which they run, and finish the
 // domain. Then check the ports.
@@ -95,6 +100,7 @@ type Linter struct {
 	disabledDomains map[string]bool
 	// copied is the result of [copiedBy] for initCmds.
 	copied map[string][]filetree.Area
+	supply supply
 	// hasHiddenCommands is true if the domain default has commands behind which the checks cannot see.
 	hasHiddenCommands bool
 }
@@ -107,6 +113,7 @@ func New(o Options) *Linter {
 		visible: map[string][]string{}, named: map[string]bool{}, copied: copiedBy(o.Spec.InitCmds),
 		cryptoPaths: map[string]bool{}, gaps: gaps{has: map[finding.Gap]bool{}, hiding: map[string]int{}},
 		edits: editsOf(o), packageFiles: map[string]bool{}, disabledDomains: map[string]bool{},
+		supply: supplyOf(o),
 	}
 }
 
@@ -120,8 +127,8 @@ type Domain struct {
 	readPackages map[string]bool
 	// optional are the URLs whose existence the commands test.
 	optional map[string]bool
-	// incomplete is true if the gateway may have files or objects that no input shows.
-	incomplete bool
+	// hasInclude is true after the domain has run commands that no input shows.
+	hasInclude bool
 	// generated are the operator's commands.
 	generated string
 	names     names
@@ -144,7 +151,7 @@ func (l *Linter) StartDomain(name, generated string) *Domain {
 	l.listeners.AddCommandsAt(name, generated, l.Service)
 	d := &Domain{
 		Linter: l, domain: name, optional: map[string]bool{}, defined: map[objectName]bool{},
-		incomplete: l.HasOtherSources, generated: generated, reached: map[reachedFile]bool{},
+		generated: generated, reached: map[reachedFile]bool{},
 		readPackages: map[string]bool{},
 		names:        names{defined: map[objectName]bool{}, unmentioned: map[string]bool{}, unknown: map[string]bool{}},
 	}
@@ -153,6 +160,9 @@ func (l *Linter) StartDomain(name, generated string) *Domain {
 	}
 	return d
 }
+
+// isIncomplete reports whether the gateway may have objects that no input shows.
+func (d *Domain) isIncomplete() bool { return d.HasOtherSources() || d.hasInclude }
 
 // HasSkippedInput reports whether packages or files have exceeded the bounds of the [Options].
 func (l *Linter) HasSkippedInput() bool {
@@ -211,7 +221,7 @@ func (d *Domain) checkPeering(at finding.Place, s command.Statement) {
 	}
 	isKnown := d.defined[objectName{"gateway-peering", s.Word(1)}]
 	hasAddress := s.Value("local-address") != "" || s.Value("peer-group") != ""
-	if !isKnown && !hasAddress && !d.incomplete {
+	if !isKnown && !hasAddress && !d.isIncomplete() {
 		d.Report.Warnf(at, finding.PeeringAddress,
 			"gateway-peering %q has no local-address: add one, or use spec.peering, which also sets the peers",
 			s.Word(1))
@@ -247,7 +257,7 @@ func (d *Domain) checkReference(at finding.Place, c command.Command) {
 		return
 	}
 	d.mistakef(finding.Finding{
-		Rule: finding.UndefinedObject, Place: at, Certain: !d.incomplete,
+		Rule: finding.UndefinedObject, Place: at, Certain: !d.isIncomplete(),
 		Subject: finding.Subject{Domain: d.domain, Class: c.Word(0), Name: name},
 		Remedy:  "define it first, or correct the name",
 	}, "no earlier command of domain %s defines the %s %q", d.domain, term, name)
@@ -292,7 +302,7 @@ func (d *Domain) checkFile(at finding.Place, url string, isKey, certain bool) {
 	if d.Files.Has(own) || d.optional[url] || d.Files.Unknown[in.Path(d.domain, "")] {
 		return
 	}
-	if d.MayEditFiles && slices.Contains(d.copied[path.Base(name)], in) { // for example, a key from Vault
+	if d.isCopied(in, name) {
 		d.gaps.add(finding.Doubt(d.domain, url), finding.MissingFile)
 		return
 	}

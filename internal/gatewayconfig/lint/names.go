@@ -212,11 +212,11 @@ func (d *Domain) checkNames() {
 			continue
 		}
 		f := finding.Finding{
-			Rule: finding.UnresolvedReference, Place: u.at, Certain: class != "" && !d.incomplete,
+			Rule: finding.UnresolvedReference, Place: u.at, Certain: class != "" && !d.isIncomplete(),
 			Subject: finding.Subject{Domain: d.domain, Class: cmp.Or(class, u.class), Name: u.name},
 			Remedy:  "define it, or correct the name",
 		}
-		if class == "" && !d.incomplete { // Later firmware may make objects of other classes by itself.
+		if class == "" && !d.isIncomplete() { // Later firmware may make objects of other classes by itself.
 			f.Severity = finding.Warning
 		}
 		d.reportUndefined(f, u)

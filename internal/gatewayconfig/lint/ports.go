@@ -35,14 +35,10 @@ type portSearch struct {
 	handlers map[handlerName]handlerPorts
 	// otherProtocols is true if the commands have another kind of listener, whose default port is unknown.
 	otherProtocols bool
-	// hiddenCommands is true if the gateway runs commands that no input shows.
+	// hiddenCommands is true if the gateway runs commands, or creates objects, that no input shows.
 	hiddenCommands bool
 	// unreadPackages has the domain and the name of each package whose objects the linter has not read.
 	unreadPackages map[[2]string]bool
-	// apiConnect counts the API Connect gateway services that are not disabled. API Connect adds listeners at run time.
-	apiConnect int
-	// inAPIConnect is true while the commands are settings of such a service.
-	inAPIConnect bool
 }
 
 type handlerName struct {
@@ -67,7 +63,11 @@ func newPortSearch(targets []int32) *portSearch {
 }
 
 // NotePorts records the ports of a statement. The caller leaves out statements that run another file of dpApp.config.
-func (d *Domain) NotePorts(s command.Statement) { d.ports.add(d.domain, s) }
+func (d *Domain) NotePorts(s command.Statement) {
+	if !d.listeners.IsInDisabledObject() { // A saved file has the default ports of many disabled objects.
+		d.ports.add(d.domain, s)
+	}
+}
 
 func (p *portSearch) add(domain string, s command.Statement) {
 	switch {
@@ -82,7 +82,6 @@ func (p *portSearch) add(domain string, s command.Statement) {
 		}
 		p.otherProtocols = p.otherProtocols || strings.HasPrefix(s.Word(0), "source-") || s.Word(0) == "httpserv"
 		p.hiddenCommands = p.hiddenCommands || runsHiddenCommands(s)
-		p.followAPIConnect(s.Command)
 	}
 }
 
@@ -115,18 +114,6 @@ func (p *portSearch) namedBy(s command.Statement) []string {
 	return ports
 }
 
-// followAPIConnect counts the objects apic-gw-service, whose settings arrive as single commands.
-func (p *portSearch) followAPIConnect(c command.Command) {
-	switch {
-	case c.Word(0) == "apic-gw-service":
-		p.apiConnect, p.inAPIConnect = p.apiConnect+1, true
-	case p.inAPIConnect && c.Word(0) == "admin-state" && c.Word(1) == "disabled":
-		p.apiConnect, p.inAPIConnect = p.apiConnect-1, false
-	case command.IsBoundary(c):
-		p.inAPIConnect = false
-	}
-}
-
 // runsHiddenCommands reports whether a statement includes or imports a configuration.
 func runsHiddenCommands(s command.Statement) bool {
 	if url := command.IncludedURL(s); url != "" {
@@ -150,7 +137,7 @@ func (p *portSearch) mayListen(port int32) bool {
 }
 
 func (p *portSearch) hasUnknownObjects() bool {
-	return p.hiddenCommands || len(p.unreadPackages) > 0 || p.apiConnect > 0
+	return p.hiddenCommands || len(p.unreadPackages) > 0
 }
 
 // Ports is what the inputs prove about the ports of a gateway.
@@ -171,6 +158,7 @@ const maxOpenPorts = 256
 // spec opens without commands.
 func (l *Linter) CheckPorts(builtIn []int32) Ports {
 	listeners := l.listeners.All()
+	l.ports.hiddenCommands = l.ports.hiddenCommands || l.listeners.MayGrow()
 	l.checkClashes(listeners)
 	ofSidecars := expose.SidecarPorts(l.Spec)
 	open := slices.Concat(managementPorts, builtIn, ofSidecars)
@@ -191,7 +179,7 @@ func (l *Linter) CheckPorts(builtIn []int32) Ports {
 	open = slices.Compact(open)
 	ports := Ports{Open: slices.Clone(open[:min(len(open), maxOpenPorts)]), Classes: classes}
 	mayRunServer := len(l.Spec.ExtraExe)+len(l.Spec.InitCmds) > 0
-	if l.listeners.IsComplete(listeners) && !l.HasOtherSources && !mayRunServer && !l.lacksCommands() {
+	if l.listeners.IsComplete(listeners) && !l.HasOtherSources() && !mayRunServer && !l.lacksCommands() {
 		ports.Unserved = l.checkExposedPorts(open)
 		ports.IsComplete = len(open) <= maxOpenPorts && !l.ports.hasUnknownObjects()
 	} else {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/test/lib/shapes"
 )
 
 func exposing(port int) string {
@@ -28,6 +29,7 @@ func unservedPorts(r gatewayconfig.Result) (messages []string) {
 
 func TestAnExposedPortNeedsAListener(t *testing.T) {
 	const handler = "source-http a\n port 8080\nexit\n"
+	const sequence = "config-sequence s\n location\n  directory local:///\n exit\n"
 	for _, c := range []struct {
 		port     int
 		file     string
@@ -55,6 +57,19 @@ func TestAnExposedPortNeedsAListener(t *testing.T) {
 		{9443, "apic-gw-service\n admin-state enabled\nexit", false},
 		{9443, "apic-gw-service\n local-port 3000\nexit\nlogging target t\n admin-state disabled\nexit", false},
 		{9443, "apic-gw-service\n admin-state disabled\nexit", true},
+		{8080, "gateway-peering-manager\n apic-gw-service p\nexit", true},
+		{8080, "apic-gw-service\nexit\ngateway-peering-manager\n no apic-gw-service\nexit", false},
+		{8080, "apic-gw-service\nexit\n%if% isfile local:///a\napic-gw-service\n admin-state disabled\nexit", false},
+		{8080, shapes.BuiltInObjects, true},
+		{9443, shapes.BuiltInObjects, true},
+		{8080, shapes.BuiltInObjects + "apic-gw-service; admin-state enabled; exit", false},
+		{8080, shapes.BuiltInObjects + "gitops; admin-state enabled; exit", false},
+		{8080, shapes.BuiltInObjects + "later-class a\n port 8080\nexit", false},
+		{8080, "gitops\n type https\nexit", false},
+		{8080, sequence + "exit", false},
+		{8080, sequence + " admin-state disabled\nexit", true},
+		{8080, sequence + "exit\nlater-class a\n admin-state disabled\nexit", false},
+		{8080, sequence + "exit\nno config-sequence s", true},
 		{8080, "exec local:///more.cfg", false},
 		{8080, "include-config i\n config-url http://example.test/a.cfg\nexit", false},
 		{8080, "import-package p\n source-url local:///a.zip\nexit", false},

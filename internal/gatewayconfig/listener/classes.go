@@ -9,8 +9,14 @@ type listenerClass struct {
 	sockets       []socket
 	// singleton objects have no name. optIn objects are disabled until a command enables them.
 	singleton, optIn bool
-	use              PortUse
+	// addsListeners objects may create any other listener at run time.
+	addsListeners bool
+	use           PortUse
 }
+
+// hasBareCommand reports whether only the command without an argument means the object. With an argument, or after
+// "no", the word is a setting of another class: each saved gateway-peering-manager has "apic-gw-service NAME".
+func (c *listenerClass) hasBareCommand() bool { return c.singleton && c.addsListeners }
 
 // socket has the properties that hold an address and a port. The port is closed if the property toggle is off.
 type socket struct{ address, port, defaultPort, toggle string }
@@ -38,6 +44,7 @@ const (
 const (
 	// ClassAPIConnect is the class of the API Connect gateway service, which adds listeners at run time.
 	ClassAPIConnect      = "APIConnectGatewayService"
+	classSequence        = "ConfigSequence"
 	classHostAlias       = "HostAlias"
 	classEndpointRewrite = "WSEndpointRewritePolicy"
 )
@@ -74,7 +81,7 @@ var listenerClasses = []listenerClass{
 	{command: "cloud-gateway", name: "CloudGatewayService", sockets: onPort("")},
 	{command: "isam-reverseproxy", name: "ISAMReverseProxy", sockets: onPort("7234")},
 	{command: "cli telnet", name: "TelnetService", sockets: onPort("2300")},
-	{command: "apic-gw-service", name: ClassAPIConnect, singleton: true,
+	{command: "apic-gw-service", name: ClassAPIConnect, singleton: true, addsListeners: true,
 		sockets: onPort("3000", socket{address: "APIGatewayAddress", port: "APIGatewayPort", defaultPort: "9443"})},
 	{command: "gateway-peering", name: "GatewayPeering", use: ForPeers,
 		sockets: onPort("16380", socket{address: localAddress, port: "MonitorPort", toggle: "EnablePeerGroup"})},
@@ -101,6 +108,9 @@ var listenerClasses = []listenerClass{
 	{command: "mpgw", name: "MultiProtocolGateway"},
 	{command: "apigw", name: "APIGateway"},
 	{command: "b2bgw", name: "B2BGateway"},
+	// These objects load further commands after the start-up file.
+	{command: "config-sequence", name: classSequence, addsListeners: true},
+	{command: "gitops", name: "GitOps", singleton: true, addsListeners: true},
 	{command: "host-alias", name: classHostAlias},
 }
 

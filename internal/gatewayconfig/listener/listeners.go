@@ -50,6 +50,8 @@ type Listeners struct {
 	byKey   map[binderKey]*binder
 	// open is the object whose settings follow.
 	open *binder
+	// isInLocation is true within a location of the open configuration sequence, which has an exit of its own.
+	isInLocation bool
 	// skipped is the number of open conditions since "%if% false".
 	skipped    int
 	conditions conditions
@@ -116,19 +118,31 @@ func (l *Listeners) addCommand(domain string, c command.Command) *binder {
 	case name == "%endif%", name == "%else%" && l.skipped == 1:
 		l.skipped = max(0, l.skipped-1)
 	case l.skipped > 0:
+	case name == "exit" && l.open != nil && l.isInLocation:
+		l.isInLocation = false
 	case name == "exit", name == "top":
 		l.open = nil
 	case l.open != nil:
-		l.open.isConditional = l.open.isConditional || l.conditions.doubtful > 0
-		l.open.apply(c)
+		l.addSetting(c)
 	case name == "no":
-		if class, name, _ := splitDefinition(command.Command{Words: c.Words[1:]}); class != nil {
-			l.object(domain, class, name).values = nil
-		}
+		l.remove(domain, command.Command{Words: c.Words[1:]})
 	default:
 		return l.define(domain, c)
 	}
 	return nil
+}
+
+func (l *Listeners) addSetting(c command.Command) {
+	beginsLocation := l.open.class.name == classSequence && c.Word(0) == "location" && len(c.Words) == 1
+	l.isInLocation = l.isInLocation || beginsLocation
+	l.open.isConditional = l.open.isConditional || l.conditions.doubtful > 0
+	l.open.apply(c)
+}
+
+func (l *Listeners) remove(domain string, definition command.Command) {
+	if class, name, _ := splitDefinition(definition); class != nil && !class.hasBareCommand() {
+		l.object(domain, class, name).values = nil
+	}
 }
 
 // splitDefinition returns the class and the name that a command begins with, and the remaining arguments.
@@ -148,13 +162,13 @@ func splitDefinition(c command.Command) (class *listenerClass, name string, rest
 
 func (l *Listeners) define(domain string, c command.Command) *binder {
 	class, name, rest := splitDefinition(c)
-	if class == nil {
+	if class == nil || (class.hasBareCommand() && len(rest.Words) > 0) {
 		return nil
 	}
 	object := l.object(domain, class, name)
 	switch first := rest.Word(0); {
 	case len(rest.Words) == 0:
-		l.open = object
+		l.open, l.isInLocation = object, false
 	case first == "on" || first == "off": // This is a setting of another class.
 	case portNumber(first) != 0: // for example "xml-mgmt 5550"
 		object.set(adminState, "enabled")
@@ -304,6 +318,18 @@ func (b *binder) endpoints() []endpoint {
 // IsComplete reports whether all, which is the result of [Listeners.All], is within the limit of listeners.
 func (l *Listeners) IsComplete(all []Listener) bool {
 	return max(len(l.objects), len(all)) < maxListeners
+}
+
+// MayGrow reports whether an object that may be enabled can add listeners at run time.
+func (l *Listeners) MayGrow() bool {
+	return slices.ContainsFunc(l.objects, func(b *binder) bool {
+		return b.class.addsListeners && (b.enabled() || b.isConditional)
+	})
+}
+
+// IsInDisabledObject reports whether the last command is a setting of an object that has been disabled.
+func (l *Listeners) IsInDisabledObject() bool {
+	return l.open != nil && l.open.values[adminState] == "disabled" && !l.open.isConditional
 }
 
 // All returns the listeners in the order in which their objects were first defined.

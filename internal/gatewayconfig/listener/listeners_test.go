@@ -22,6 +22,7 @@ func TestListenersOfCommands(t *testing.T) {
 	for commands, want := range map[string]string{
 		"source-ftp-server f\n port 2121\nexit":                                       "0.0.0.0:2121",
 		"apic-gw-service\n gateway-peering p\n local-port 3001\nexit":                 "0.0.0.0:3001 0.0.0.0:9443",
+		"gateway-peering-manager\n apic-gw-service limits\nexit":                      "",
 		"apic-gw-service\n admin-state disabled\nexit":                                "",
 		"xmlfirewall f\n local-address a 81\n remote-address b 82\nexit":              "a:81",
 		"tcpproxy p :: 83 backend 84\nxml-mgmt 85":                                    "0.0.0.0:83 0.0.0.0:85",
