@@ -44,15 +44,16 @@ func keepsPortsAndPeering(t *testing.T, r release) {
 	stop := r.start(t, e, proxy...)
 	deployPeering(e, fleet)
 	beginPortMoves(e)
+	deployUncheckedMistakes(e)
 	stop()
 
-	services := []string{"plain", "moving", "early", "rejected"}
+	services := []string{"plain", "moving", "early", "rejected", "saved", "supplied"}
 	restartsPeers := version.MustParse(r.Version).LessThan(firstWithPresentPeers)
 	prediction := `peered +restart +3 of 3 `
 	if !restartsPeers {
 		services, prediction = append(services, "peered"), `peered +(nothing|update) +0 of 3 `
 	}
-	fields := map[string]string{"ingress/rejected-web": uidAndSpec}
+	fields := map[string]string{"ingress/rejected-web": uidAndSpec, "svc/saved": uidAndSpec}
 	for _, name := range services {
 		fields["sts/"+name] = "{.metadata.uid} {.spec.template} {.status.updateRevision}"
 	}
@@ -80,6 +81,7 @@ func keepsPortsAndPeering(t *testing.T, r release) {
 	})
 	assert.Equal(t, peerings, stableRevision(e, "peered").Peerings)
 	keptPorts()
+	keepsUncheckedMistakes(e)
 	finishPortMoves(e)
 }
 

@@ -14,14 +14,16 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rollout/peeringstart"
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
 	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
+	"github.com/datapower-operator/datapower-operator/test/lib/shapes"
 )
+
+const ownPeering = "gateway-peering sessions\n  local-address eth0_ipv4_1\n  enable-ssl off\n# @PEERS@\nexit\n"
 
 // startHandWrittenPair returns two ready gateways whose own file defines a peering.
 func startHandWrittenPair(t *testing.T, namespace string, spec ...string) rollouttest.Peered {
-	const commands = "gateway-peering sessions\n  local-address eth0_ipv4_1\n  enable-ssl off\n# @PEERS@\nexit\n"
 	const domains = "domains: [{name: default, dpApp: {config: [management]}}, {name: shop, dpApp: {config: [own]}}]"
 	e := shared.In(t, namespace)
-	e.Kubectl("create", "configmap", "own", "--from-literal=a.cfg="+commands)
+	e.Kubectl("create", "configmap", "own", "--from-literal=a.cfg="+ownPeering)
 	return shared.WithEntry(rollouttest.Create(e, append(spec, "replicas: 2", domains)...))
 }
 
@@ -60,6 +62,26 @@ func TestAnEditOfAHandWrittenPairWaitsForTheUsersChoice(t *testing.T) {
 			s.Shares("old", "new")
 		})
 	}
+}
+
+func TestARenewalOfAHandWrittenPairWaitsUntilTheOldCertificateExpiresSoon(t *testing.T) {
+	t.Parallel()
+	const notice, wait = 30 * 24 * time.Hour, 90 * time.Second
+	deadline := time.Now().Add(wait).UTC()
+	old, oldKey := shapes.KeyPair(deadline.AddDate(-1, 0, 0), deadline.Add(notice))
+	e := shared.In(t, "pair-renewal")
+	e.Kubectl("create", "configmap", "own", "--from-literal=a.cfg="+shapes.Credentials+"\ntop\n"+ownPeering)
+	e.Kubectl("create", "secret", "generic", "tls", "--from-literal=tls.crt="+old, "--from-literal=tls.key="+oldKey)
+	s := shared.WithEntry(rollouttest.Create(e, "replicas: 2",
+		"domains: [{name: shop, dpApp: {config: [own]}, certs: [{certType: usrcerts, secret: tls}]}]"))
+	s.Promotes(s.Desired())
+	pods := s.UIDs("pod/gw-0", "pod/gw-1")
+
+	revision := s.Change("secret/tls", rollouttest.TLSData(rollouttest.KeyPair(3*notice)))
+	s.Says("dp/gw", "Stalled", "True PeeringUnprotected", "waits only until "+deadline.Format(time.RFC3339))
+	time.Sleep(time.Until(deadline.Add(-wait / 10)))
+	assert.Equal(t, pods, s.UIDs("pod/gw-0", "pod/gw-1"))
+	s.Runs(revision)
 }
 
 func TestAPodWhoseRestartedContainerIsHeldIsReplacedAfterThePause(t *testing.T) {
