@@ -189,7 +189,7 @@ func doubts() map[string]doubt {
 		"a volume":           {part: volume, excuses: anyMissing},
 		"a removed volume":   {part: volume, after: &part{}},
 		"an include":         {part: part{commands: "exec store:///d.cfg"}, excuses: anyMissing},
-		"a sequence":         {part: part{commands: "config-sequence d\nexit"}, excuses: []string{finding.UnservedPort}},
+		"a sequence":         {commands: "config-sequence d\nexit", excuses: []string{finding.UnservedPort}},
 		"a condition":        {part: part{commands: "%if% isfile temporary:///d\nstatistics\n%endif%"}},
 		"a malformed file":   {part: malformed},
 		"a corrected file":   {part: malformed, after: &corrected},

@@ -23,15 +23,20 @@ func (g Gap) Migrate(edition int) Gap {
 	case cause == "limit":
 		g.Kind = GapLimit
 	case cause == "initCmds", cause == "other sources": // Each rule but this one has left a gap of its own.
-		g.Kind, g.Rule = GapDoubt, UnservedPort
+		g.Kind = GapDoubt
+		g.Rule = UnservedPort
 	case g.Rule == "": // The editions up to 5 stored one gap for each command, named by its place.
-		g.Kind, g.Count = GapHiddenCommands, max(g.Count, 1)
+		g.Kind = GapHiddenCommands
+		g.Count = max(g.Count, 1)
 	case isDoubt && edition >= firstWithHashedDoubts:
-		g.Kind, g.Hash = GapDoubt, subject
+		g.Kind = GapDoubt
+		g.Hash = subject
 	case isDoubt:
-		g.Kind, g.Hash = GapDoubt, datapower.ShortHash(cause)
+		g.Kind = GapDoubt
+		g.Hash = datapower.ShortHash(cause)
 	default:
-		g.Kind, g.Hash = GapUnreadFile, datapower.ShortHash(cause)
+		g.Kind = GapUnreadFile
+		g.Hash = datapower.ShortHash(cause)
 	}
 	return g
 }

@@ -81,9 +81,9 @@ func TestOnlyPlainCopiesAndNewFoldersLeaveAMissingModuleCertain(t *testing.T) {
 
 func TestAProgramOfTheUserThatIsNamedCpMaySupplyAnyFile(t *testing.T) {
 	const spec = configSpec + "extraExe: [e]\ninitCmds: [cp /a /opt/ibm/datapower/drouter/local/]"
-	for program, want := range map[string]string{"cp": "warning missing-file c/a:1", "tool": "error missing-file c/a:1"} {
+	for program, severity := range map[string]string{"cp": "warning", "tool": "error"} {
 		in := input(t, spec, keys{"configmap/c/a": "filter local:///a.xsl", "configmap/e/" + program: "#!/bin/sh\n"})
 		in.Strict = true
-		assert.Equal(t, []string{want}, places(gatewayconfig.Assemble(in)), program)
+		assert.Equal(t, []string{severity + " missing-file c/a:1"}, places(gatewayconfig.Assemble(in)), program)
 	}
 }

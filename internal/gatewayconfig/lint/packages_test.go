@@ -17,6 +17,7 @@ import (
 func TestTheLinterSeesTheObjectsOfPreparedPackages(t *testing.T) {
 	const prepared, service = importpackage.Folder + "/a.xml", "mpgw m\n front-protocol h\nexit\n"
 	const handler = `<HTTPSourceProtocolHandler name="h"><LocalPort>8080</LocalPort></HTTPSourceProtocolHandler>`
+	const disabledGitOps = "<GitOps><mAdminState>disabled</mAdminState></GitOps>"
 	uses := func(class, name string) string { return `<A name="a"><B class="` + class + `">` + name + "</B></A>" }
 	for name, c := range map[string]struct{ path, policy, objects, commands, want string }{
 		"a handler and its service": {prepared, "", handler, service, ""},
@@ -24,10 +25,10 @@ func TestTheLinterSeesTheObjectsOfPreparedPackages(t *testing.T) {
 		"a second listener":         {prepared, "", handler, "tcpproxy p 0 8080 a 1", "duplicate-port"},
 		"a missing file":            {prepared, "", handler + "<A><B>local:///a.js</B></A>", "", "missing-file"},
 		"a sequence":                {prepared, "", `<ConfigSequence name="s"/>`, "", ""},
-		"a disabled GitOps":         {prepared, "", "<GitOps><mAdminState>disabled</mAdminState></GitOps>", "", "unserved-port"},
+		"a disabled GitOps":         {prepared, "", disabledGitOps, "", "unserved-port"},
 		"a built-in SLM action":     {prepared, "", handler + uses("SLMAction", "shape"), "", ""},
 		"another SLM action":        {prepared, "", handler + uses("SLMAction", "own"), "", "unresolved-reference"},
-		"a rule named shape":        {prepared, "", handler + uses("StylePolicyRule", "shape"), "", "unresolved-reference"},
+		"a key named shape":         {prepared, "", handler + uses("CryptoKey", "shape"), "", "unresolved-reference"},
 		"damaged XML":               {prepared, "", "<A>", "", "invalid-file"},
 		"a deployment policy":       {prepared, "p", "", "", ""},
 		"too many elements":         {prepared, "", strings.Repeat("<a/>", 300_000), "", ""},

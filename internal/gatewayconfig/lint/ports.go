@@ -179,7 +179,8 @@ func (l *Linter) CheckPorts(builtIn []int32) Ports {
 	open = slices.Compact(open)
 	ports := Ports{Open: slices.Clone(open[:min(len(open), maxOpenPorts)]), Classes: classes}
 	mayRunServer := len(l.Spec.ExtraExe)+len(l.Spec.InitCmds) > 0
-	if l.listeners.IsComplete(listeners) && !l.HasOtherSources() && !mayRunServer && !l.lacksCommands() {
+	hasAllCommands := !l.HasOtherSources() && !l.lacksCommands()
+	if l.listeners.IsComplete(listeners) && hasAllCommands && !mayRunServer {
 		ports.Unserved = l.checkExposedPorts(open)
 		ports.IsComplete = len(open) <= maxOpenPorts && !l.ports.hasUnknownObjects()
 	} else {

@@ -61,12 +61,12 @@ func writtenByCopy(line string) []string {
 		return nil
 	}
 	words := strings.Fields(unquote.Replace(found[1]))
-	sources, target := words[:len(words)-1], words[len(words)-1]
+	target := words[len(words)-1]
 	if !path.IsAbs(target) {
 		return nil
 	}
 	written := []string{path.Clean(target)}
-	for _, source := range sources {
+	for _, source := range words[:len(words)-1] {
 		written = append(written, path.Join(target, path.Base(source)))
 	}
 	return written
@@ -94,5 +94,6 @@ func (d *Domain) mayGetFile(in filetree.Area, name string) bool {
 func (d *Domain) mayGetAnyFile() bool {
 	runsUnknownScript := d.MayEditFiles && !d.supply.isKnown
 	getsOtherCommands := d.supply.files[filetree.Config.Path(d.domain, filetree.StartupName(d.domain))]
-	return d.HasOwnImageOrVolume || runsUnknownScript || getsOtherCommands || d.hasInclude
+	runsUnknownCommands := getsOtherCommands || d.hasInclude
+	return d.HasOwnImageOrVolume || runsUnknownScript || runsUnknownCommands
 }

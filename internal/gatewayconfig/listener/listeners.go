@@ -168,7 +168,8 @@ func (l *Listeners) define(domain string, c command.Command) *binder {
 	object := l.object(domain, class, name)
 	switch first := rest.Word(0); {
 	case len(rest.Words) == 0:
-		l.open, l.isInLocation = object, false
+		l.open = object
+		l.isInLocation = false
 	case first == "on" || first == "off": // This is a setting of another class.
 	case portNumber(first) != 0: // for example "xml-mgmt 5550"
 		object.set(adminState, "enabled")

@@ -21,7 +21,8 @@ func erasesPeering(r Record, o Observation) bool {
 	goesBack := isUndoable(*r.Stable, r.Desired) && returnsToPrevious(r)
 	deadline, hasDeadline := renewalDeadline(r)
 	isDue := hasDeadline && !o.Now.Before(deadline)
-	return !isRestart && !goesBack && !isDue && !hasBegunToReplace(r, o)
+	mayErase := isRestart || goesBack || isDue
+	return !mayErase && !hasBegunToReplace(r, o)
 }
 
 // isUnprotectedPair reports whether both gateways would be replaced, and would lose data that the user wants.
@@ -49,7 +50,8 @@ func renewalDeadline(r Record) (deadline time.Time, exists bool) {
 	for _, old := range r.Stable.Certificates {
 		isReplaced := !slices.ContainsFunc(r.Desired.Certificates, old.IsSame)
 		if isReplaced && (!exists || old.Notice().Before(deadline)) {
-			deadline, exists = old.Notice(), true
+			deadline = old.Notice()
+			exists = true
 		}
 	}
 	return deadline, exists
