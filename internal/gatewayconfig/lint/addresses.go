@@ -45,11 +45,11 @@ func (l *Linter) checkAddress(one listener.Listener) {
 	const foreign = "%q listens on %s, but a pod does not have that address: %s"
 	subject := finding.Subject{Domain: one.Domain, Class: one.Command, Name: one.Name}
 	_, notAnAddress := netip.ParseAddr(one.Address)
-	mayDefineAlias := l.HasOtherSources || l.lacksCommands() || l.hasHiddenCommands
+	mayDefineAlias := l.HasOtherSources() || l.lacksCommands() || l.hasHiddenCommands
 	switch {
 	case !one.HasForeignAddress():
 	case l.mayEditCommands(one.Domain): // The script may write the pod's address.
-		l.gaps.add(one.Domain, finding.Doubt(subject.Name), finding.UnusableAddress)
+		l.gaps.add(finding.Doubt(one.Domain, subject.Name), finding.UnusableAddress)
 	case l.triesToOpen(one):
 		l.mistakef(finding.Finding{
 			Rule: finding.UnusableAddress, Place: one.At, Subject: subject, Certain: !l.mayChooseAddress(),

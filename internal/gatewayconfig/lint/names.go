@@ -194,8 +194,9 @@ func (n *names) use(u use) {
 func (d *Domain) checkNames() {
 	n := &d.names
 	if max(len(n.defined), len(n.uses)) >= maxNames {
-		d.gaps.add(d.domain, finding.Limit, finding.UnresolvedReference)
-		d.gaps.add(d.domain, finding.Limit, cryptoRules...)
+		limit := finding.Gap{Kind: finding.GapLimit, Domain: d.domain}
+		d.gaps.add(limit, finding.UnresolvedReference)
+		d.gaps.add(limit, cryptoRules...)
 	}
 	if d.Files.Unknown[filetree.Config.Path(d.domain, "")] || len(n.defined) >= maxNames {
 		return
@@ -211,11 +212,11 @@ func (d *Domain) checkNames() {
 			continue
 		}
 		f := finding.Finding{
-			Rule: finding.UnresolvedReference, Place: u.at, Certain: class != "" && !d.incomplete,
+			Rule: finding.UnresolvedReference, Place: u.at, Certain: class != "" && !d.isIncomplete(),
 			Subject: finding.Subject{Domain: d.domain, Class: cmp.Or(class, u.class), Name: u.name},
 			Remedy:  "define it, or correct the name",
 		}
-		if class == "" && !d.incomplete { // Later firmware may make objects of other classes by itself.
+		if class == "" && !d.isIncomplete() { // Later firmware may make objects of other classes by itself.
 			f.Severity = finding.Warning
 		}
 		d.reportUndefined(f, u)
