@@ -43,8 +43,8 @@ func (r previewRun) prepareMove(ctx context.Context, f *forecast.Facts, isMove b
 	}
 	origin.Gateways = old
 	r.origin = &origin
-	isClaimed := isMove && origin.Standing() != foreign.Ours && !origin.HasOwnSet
-	if !origin.NeedsMigrate() && !isClaimed {
+	userAsksForMove := isMove && origin.Standing() != foreign.Ours && !origin.HasOwnSet
+	if !origin.NeedsMigrate() && !userAsksForMove {
 		return nil, nil
 	}
 	origin.IsHandedOver = true

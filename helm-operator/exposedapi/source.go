@@ -73,7 +73,7 @@ func (s *Source) OnChange(before, after *unstructured.Unstructured) {
 		api := oda.Read(after)
 		s.cluster.paths.Set(api, s.settings.Settings)
 		isHalted := isPaused(after) || after.GetDeletionTimestamp() != nil
-		if isHalted { // Otherwise the reconcile knows better.
+		if isHalted { // For an active API, Report records whether it is stuck.
 			s.cluster.corrector.setUndeployable(after, true)
 		}
 		isEdited := before != nil && before.GetGeneration() != after.GetGeneration()

@@ -25,7 +25,7 @@ func mistakesOf(findings finding.List) []rolloutrecord.Mistake {
 		mistake := rolloutrecord.Mistake{
 			ID: fmt.Sprintf("%.8x", sha256.Sum256([]byte(identity))), Place: f.Place.String(), Message: f.Text(),
 			Since: traits.Since, Hidden: traits.Effect >= finding.Blocked, Refused: traits.Effect == finding.Refused,
-			Spot: finding.SpotOf(f),
+			MistakeScope: finding.ScopeOf(f),
 		}
 		mistake.LegacyID, mistake.LegacyText = legacyIdentity(f)
 		mistakes = append(mistakes, mistake)

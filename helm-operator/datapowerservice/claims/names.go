@@ -19,6 +19,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
 // Names has the claim templates that do not have their default names, by their paths in spec.storage. Such a name
@@ -77,13 +78,10 @@ func recordedNames(record rolloutrecord.Record) map[string]string {
 		return nil // Nothing has been recorded yet.
 	}
 	names := map[string]string{}
-	for _, container := range pod.Spec.Containers {
-		for _, mount := range container.VolumeMounts {
-			isMounted := func(claim corev1.PersistentVolumeClaim) bool { return claim.Name == mount.Name }
-			isClaim := slices.ContainsFunc(set.Spec.VolumeClaimTemplates, isMounted)
-			if container.Name == datapower.ContainerName && isClaim && isVolumeName(mount.Name) {
-				names[mount.MountPath] = mount.Name
-			}
+	for _, mount := range gatewaypod.ContainerSpec(pod.Spec).VolumeMounts {
+		isMounted := func(claim corev1.PersistentVolumeClaim) bool { return claim.Name == mount.Name }
+		if slices.ContainsFunc(set.Spec.VolumeClaimTemplates, isMounted) && isVolumeName(mount.Name) {
+			names[mount.MountPath] = mount.Name
 		}
 	}
 	return names

@@ -7,11 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
-
-	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
@@ -19,7 +16,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
+	"github.com/datapower-operator/datapower-operator/internal/util/denial"
 )
 
 // The effects of a change.
@@ -56,9 +55,6 @@ type Forecast struct {
 	MissingSecrets []string `json:"-"`
 }
 
-// lacksPermission matches the refusal of Kubernetes' authorizer. A policy's refusal has the same status code.
-var lacksPermission = regexp.MustCompile(`User ".*" cannot \w+ resource "`)
-
 // OfError returns the forecast for a step that has failed. service is nil unless the API server takes the service.
 func OfError(err error, service *v1beta3.DataPowerService) Forecast {
 	out := Forecast{Effect: Unknown, Cause: err.Error()}
@@ -67,18 +63,14 @@ func OfError(err error, service *v1beta3.DataPowerService) Forecast {
 		out.MissingSecrets = blocked.MissingSecrets
 	}
 	isRefused := isUnusable || apply.Refused(err)
-	if isRefused && !lacksPermission.MatchString(err.Error()) {
+	_, lacksPermission := denial.Find(err.Error())
+	if isRefused && !lacksPermission {
 		out.Effect = Refused
 	}
-	if service != nil && asksForNoGateway(service) { // The operator then deploys the stable revision.
+	if service != nil && !foreign.WantsGateways(service) { // The operator then deploys the stable revision.
 		out.Notes = []string{"the service stops nevertheless"}
 	}
 	return out
-}
-
-func asksForNoGateway(service *v1beta3.DataPowerService) bool {
-	return ptr.Deref(service.Spec.Replicas, v1beta3.DefaultReplicas) == 0 || operating.Of(service.Annotations).Stop ||
-		operating.Of(service.Annotations).Hibernate
 }
 
 // Of returns the forecast for a change that the operator can deploy.

@@ -219,7 +219,7 @@ func (c comparison) notes() (notes []string) {
 	if len(samples) == 0 {
 		return nil
 	}
-	gateway := foreign.GatewayOf(samples[0].Spec)
+	gateway := gatewaypod.ContainerSpec(samples[0].Spec)
 	probe := c.service.Spec.LivenessProbe
 	wasOverwritten := probe != nil && c.service.Annotations[livenessOverride] != "true"
 	if wasOverwritten && !equality.Semantic.DeepDerivative(probe, gateway.LivenessProbe) {

@@ -22,7 +22,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/successor"
-	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
@@ -105,7 +104,7 @@ func usesOf(pod corev1.Pod) map[string]use {
 	uses := map[string]use{}
 	for _, volume := range pod.Spec.Volumes {
 		if source := volume.PersistentVolumeClaim; source != nil {
-			uses[volume.Name] = use{source.ClaimName, mountsOf(foreign.GatewayOf(pod.Spec), volume.Name)}
+			uses[volume.Name] = use{source.ClaimName, mountsOf(gatewaypod.ContainerSpec(pod.Spec), volume.Name)}
 		}
 	}
 	return uses

@@ -14,10 +14,9 @@ type api struct {
 	oda.API
 	route  oda.Route // without a gateway when the API is not to be routed
 	routed bool      // see claim
-	// trusted is true while the API's VirtualService proves that the API has its path: for new APIs, which includes all
-	// after a restart, and for APIs that have their place. After a change of the path it is false, because the user
-	// could have created the VirtualService by hand.
-	trusted              bool
+	// trustsRoute is true while the API's VirtualService proves that the API has its path. It is false after a change
+	// of the path, until the new path is granted, because the user could have created the VirtualService by hand.
+	trustsRoute          bool
 	place                Place
 	isClosed, isInternal bool
 	// hidden is the route that a closed or internal API would have if it were open.

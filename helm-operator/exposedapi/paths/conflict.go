@@ -113,9 +113,9 @@ func byAge(a, b claim) int {
 func conflictOf(placed []claim, c claim) (found Conflict, exists bool) {
 	var winner claim
 	for _, p := range placed {
-		host, meet := meet(p, c)
+		host, conflicts := conflictingHost(p, c)
 		equal := p.Path == c.Path
-		if !meet || exists && (found.Equal && !equal || found.Equal == equal && byAge(winner, p) < 0) {
+		if !conflicts || exists && (found.Equal && !equal || found.Equal == equal && byAge(winner, p) < 0) {
 			continue
 		}
 		winner, exists = p, true
@@ -124,19 +124,20 @@ func conflictOf(placed []claim, c claim) (found Conflict, exists bool) {
 	return found, exists
 }
 
-// meet returns the first host of w on which l would get no requests, or would take requests from w. APIs of one
-// namespace may divide a path: the longest match gets a request. Two APIs with the same Service may share a path, as
-// two versions of an API often do, unless only one of them is closed.
-func meet(w, l claim) (host string, ok bool) {
+// conflictingHost returns the first host of the winner on which the loser would get no requests, or would take
+// requests from the winner. APIs of one namespace may divide a path: the longest match gets a request. Two APIs with
+// the same Service may share a path, as two versions of an API often do, unless only one of them is closed.
+func conflictingHost(winner, loser claim) (host string, ok bool) {
 	switch {
-	case w.Key == l.Key:
+	case winner.Key == loser.Key:
 		return "", false // its own VirtualService still routes a former path
-	case !w.foreign && w.Namespace == l.Namespace:
-		hidesTarget := w.isClosed && (w.existing || l.existing) // A closed rule does not name its Service.
-		isAlike := w.isClosed == l.isClosed && (w.target == l.target || hidesTarget)
-		ok = w.Path == l.Path && (!isAlike || w.Name == l.Name) // APIs of one name would share a VirtualService
+	case !winner.foreign && winner.Namespace == loser.Namespace:
+		// A closed rule does not name its Service, and APIs of one name would share a VirtualService.
+		hidesTarget := winner.isClosed && (winner.existing || loser.existing)
+		isAlike := winner.isClosed == loser.isClosed && (winner.target == loser.target || hidesTarget)
+		ok = winner.Path == loser.Path && (!isAlike || winner.Name == loser.Name)
 	default:
-		ok = overlap(w.Matches, l.Matches)
+		ok = overlap(winner.Matches, loser.Matches)
 	}
 	if !ok {
 		return "", false
@@ -144,8 +145,9 @@ func meet(w, l claim) (host string, ok bool) {
 	// Among APIs "*" meets every host: Istio prefers a route that names the host, so a later API with the gateway's public
 	// name would take the requests of all that name none. Foreign VirtualServices for a host of their own are common, and
 	// leave the other hosts to APIs.
-	for _, h := range w.Hosts {
-		if slices.Contains(l.Hosts, h) || !w.foreign && (h == oda.AnyHost || slices.Contains(l.Hosts, oda.AnyHost)) {
+	for _, h := range winner.Hosts {
+		hasAnyHost := h == oda.AnyHost || slices.Contains(loser.Hosts, oda.AnyHost)
+		if slices.Contains(loser.Hosts, h) || !winner.foreign && hasAnyHost {
 			return h, true
 		}
 	}

@@ -76,11 +76,11 @@ func (d *Directory) record(a oda.API, s oda.Settings, accept func(before *api) b
 			return nil
 		}
 		if before == nil {
-			before = &api{route: now.route, trusted: true}
+			before = &api{route: now.route, trustsRoute: true}
 		}
 		same := reflect.DeepEqual(before.route, now.route)
 		now.routed = before.routed && same
-		now.trusted = before.trusted && same
+		now.trustsRoute = before.trustsRoute && same
 		now.shorter = before.shorter
 		d.apis[a.Key] = now
 		if now.route.Gateway != "" {
@@ -219,7 +219,7 @@ func (d *Directory) decide(concerns func(gateway string) bool) []oda.Key {
 			continue
 		}
 		now, created := d.virtualServiceOf(key), a.Created.Unix()
-		a.routed = a.routed || a.trusted && now.holds(a.route)
+		a.routed = a.routed || a.trustsRoute && now.holds(a.route)
 		if a.routed && len(now.claims) > 0 {
 			created = now.claims[0].created
 		}
@@ -284,8 +284,8 @@ func (d *Directory) assign(all []*api, lost map[oda.Key]Conflict) []oda.Key {
 		if conflict, is := lost[a.Key]; is {
 			a.place.Conflict = &conflict
 		}
-		a.trusted = a.place.Conflict == nil
-		a.routed = a.routed && a.trusted
+		a.trustsRoute = a.place.Conflict == nil
+		a.routed = a.routed && a.trustsRoute
 	}
 	d.nested = nil // The rules depend on the conflicts.
 	var changed []oda.Key

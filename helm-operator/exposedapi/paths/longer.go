@@ -99,7 +99,12 @@ type copied struct {
 	nested
 	// host limits the copy to one host. It is empty if the rule applies to all hosts of the shorter path.
 	host string
+	// isConditional is true for a deployed copy whose match has a condition, such as a host.
+	isConditional bool
 }
+
+// takesAll reports whether the copy leaves no request for its path to a later rule.
+func (c copied) takesAll() bool { return c.host == "" && !c.isConditional }
 
 // placeOf returns the place of an API that gets its path. The caller holds the lock.
 func (d *Directory) placeOf(a *api) Place {

@@ -38,7 +38,7 @@ func (d *Directory) withShields(rules []rule, deployed outerRoute, wanted []rule
 			continue
 		}
 		isPublished := slices.ContainsFunc(present, func(c copied) bool {
-			return c.route.Path == n.route.Path && c.target == n.target && c.host == ""
+			return c.route.Path == n.route.Path && c.target == n.target && c.takesAll()
 		})
 		if !isPublished {
 			rules = withRefusal(rules, n.rule, wanted)

@@ -26,7 +26,7 @@ func exposes(outer outerRoute, copies []copied, shield nested) bool {
 		if c.target == shield.target && c.route.Path != path {
 			return true
 		}
-		if c.host == "" {
+		if c.takesAll() {
 			return false
 		}
 	}
@@ -79,7 +79,7 @@ func readCopies(rules []rule, of oda.Route) []copied {
 				c.route.Matches = append(c.route.Matches, m.literal())
 			}
 			if !m.takesAll() {
-				c.host = "some" // Like a copy for one host, a rule with any condition leaves requests to later rules.
+				c.isConditional = true
 			}
 		}
 		copies = append(copies, c)

@@ -165,7 +165,7 @@ func (p Place) String() string {
 	return s
 }
 
-// MaxListed limits the findings of each severity. Certain mistakes have a [Room] of their own.
+// MaxListed limits the findings of each severity. Certain mistakes have a [PerRuleLimit] of their own.
 const MaxListed = 1000
 
 // Report collects findings, each once.
@@ -175,7 +175,7 @@ type Report struct {
 	Overflowing []string
 	seen        map[Finding]bool
 	count       map[Severity]int
-	certain     Room
+	certain     PerRuleLimit
 	failed      bool
 }
 

@@ -55,8 +55,8 @@ const doubtSalt, maxHashedLength = "uncertain ", 200
 
 func hashOf(name string) string { return datapower.ShortHash(text.Cut(name, maxHashedLength)) }
 
-// Spot says where a mistake is, and so which gaps can hide the mistake. Rollout records store it.
-type Spot struct {
+// MistakeScope says where a mistake is, and so which gaps can hide the mistake. Rollout records store it.
+type MistakeScope struct {
 	Rule string `json:"rule,omitempty"`
 	// Domain is empty if the mistake belongs to no single domain.
 	Domain string `json:"domain,omitempty"`
@@ -66,32 +66,32 @@ type Spot struct {
 	FileHash  string `json:"fileHash,omitempty"`
 }
 
-// SpotOf returns the spot of a finding.
-func SpotOf(f Finding) Spot {
-	spot := Spot{Rule: f.Rule, Domain: f.Subject.Domain, DoubtHash: hashOf(doubtSalt + f.Subject.Name)}
+// ScopeOf returns the scope of a finding.
+func ScopeOf(f Finding) MistakeScope {
+	scope := MistakeScope{Rule: f.Rule, Domain: f.Subject.Domain, DoubtHash: hashOf(doubtSalt + f.Subject.Name)}
 	if f.NamedFile != "" {
-		spot.FileHash = hashOf(f.NamedFile)
+		scope.FileHash = hashOf(f.NamedFile)
 	}
-	return spot
+	return scope
 }
 
 // rulesOfFiles find mistakes in the content of a file. Commands that hide other commands excuse none of these mistakes.
 var rulesOfFiles = []string{RemovedValue, FileSyntax, MissingImport}
 
 // Hides reports whether the gap can hide a mistake.
-func (g Gap) Hides(spot Spot) bool {
-	if !fits(g.Domain, spot.Domain) || (g.Rule != "" && g.Rule != spot.Rule) {
+func (g Gap) Hides(scope MistakeScope) bool {
+	if !fits(g.Domain, scope.Domain) || (g.Rule != "" && g.Rule != scope.Rule) {
 		return false
 	}
 	switch g.Kind {
 	case GapLimit:
 		return true
 	case GapDoubt:
-		return fits(g.Hash, spot.DoubtHash)
+		return fits(g.Hash, scope.DoubtHash)
 	case GapUnreadFile:
-		return fits(g.Hash, spot.FileHash)
+		return fits(g.Hash, scope.FileHash)
 	case GapHiddenCommands:
-		return !slices.Contains(rulesOfFiles, spot.Rule)
+		return !slices.Contains(rulesOfFiles, scope.Rule)
 	}
 	return false
 }

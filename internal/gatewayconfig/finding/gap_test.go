@@ -43,8 +43,8 @@ func TestTheStoredGapsOfEarlierEditionsHideOnlyWhatTheyCould(t *testing.T) {
 		var stored finding.Gap
 		require.NoError(t, json.Unmarshal([]byte("{"+c.fields+"}"), &stored))
 		gap := stored.Migrate(c.edition)
-		assert.Equal(t, c.hidesSyntax, gap.Hides(finding.SpotOf(syntax)), c.fields)
-		assert.Equal(t, c.hidesPort, gap.Hides(finding.SpotOf(port)), c.fields)
+		assert.Equal(t, c.hidesSyntax, gap.Hides(finding.ScopeOf(syntax)), c.fields)
+		assert.Equal(t, c.hidesPort, gap.Hides(finding.ScopeOf(port)), c.fields)
 		assert.Equal(t, gap, gap.Migrate(c.edition), "a second migration of %s", c.fields)
 	}
 }

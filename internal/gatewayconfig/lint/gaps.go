@@ -16,19 +16,19 @@ var cryptoRules = []string{
 
 // gaps collects the places in which the checks may miss mistakes.
 type gaps struct {
-	list []finding.Gap
-	has  map[finding.Gap]bool
-	room finding.Room
+	list  []finding.Gap
+	has   map[finding.Gap]bool
+	limit finding.PerRuleLimit
 	// hiding counts the commands of each domain that hide other commands.
 	hiding map[string]int
 }
 
-// add records a gap for each rule. If a rule has no more room, one gap stands for all further gaps of that rule.
+// add records a gap for each rule. If a rule has reached its limit, one gap stands for all further gaps of that rule.
 func (g *gaps) add(place finding.Gap, rules ...string) {
 	for _, rule := range rules {
 		gap := place
 		gap.Rule = rule
-		if !g.has[gap] && !g.room.Take(rule) {
+		if !g.has[gap] && !g.limit.Take(rule) {
 			gap = finding.Gap{Kind: finding.GapLimit, Rule: rule}
 		}
 		if !g.has[gap] {

@@ -26,7 +26,7 @@ func isAborted(r Record) bool { return r.Rejection.Under(r.Policy).IsAborted() }
 // change, and has an abort.
 func keepAbort(r Record, before Record, o Observation) Record {
 	isSameTemplate := r.Desired.Hash == before.Desired.Hash
-	hasSameEdit := before.HasUnstableEdit() && !isUndoable(before.Desired, r.Desired)
+	hasSameEdit := before.HasUnstableEdit() && !hasUserEdit(before.Desired, r.Desired)
 	isKept := r.HasCandidate() && (isSameTemplate || hasSameEdit)
 	if !isKept {
 		return r

@@ -133,7 +133,7 @@ func noteCause(r Record, before Record) Record {
 		r.HasEdit = true
 	case r.HasCandidate():
 		r.Cause = CauseOf(*r.Stable, r.Desired)
-		r.HasEdit = isUndoable(*r.Stable, r.Desired)
+		r.HasEdit = hasUserEdit(*r.Stable, r.Desired)
 	default:
 		r.Cause = CauseOf(before.Desired, r.Desired)
 		if r.Stable != nil && r.Cause != "" {

@@ -53,7 +53,7 @@ func adds(r Record, use certificate.Use) bool {
 	}
 	closed := finding.Closed(r.Stable.Gaps, r.Desired.Gaps)
 	return !slices.ContainsFunc(used, func(old certificate.Use) bool { return old.Period == use.Period }) &&
-		!mayHide(closed, finding.Spot{Rule: finding.CertificateDates})
+		!mayHide(closed, finding.MistakeScope{Rule: finding.CertificateDates})
 }
 
 // RestartObstacle returns why the gateways must not restart with the stable revision, or "". A rollout would be blocked

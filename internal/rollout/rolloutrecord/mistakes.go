@@ -63,7 +63,7 @@ func addedTo(earlier, candidate Revision) (added []Mistake) {
 	closed := finding.Closed(earlier.Gaps, candidate.Gaps)
 	unmatched := slices.Clone(earlier.Mistakes)
 	for _, mistake := range candidate.Mistakes {
-		mayBeOld := mistake.Since > earlier.Checks || mayHide(closed, mistake.Spot)
+		mayBeOld := mistake.Since > earlier.Checks || mayHide(closed, mistake.MistakeScope)
 		if known[mistake.ID] || (mayBeOld && !mistake.Added) {
 			continue
 		}
@@ -94,8 +94,8 @@ func markAdded(r Record, rendered Revision) []Mistake {
 }
 
 // mayHide reports whether one of the gaps could hide a mistake.
-func mayHide(gaps []finding.Gap, spot finding.Spot) bool {
-	return slices.ContainsFunc(gaps, func(gap finding.Gap) bool { return gap.Hides(spot) })
+func mayHide(gaps []finding.Gap, scope finding.MistakeScope) bool {
+	return slices.ContainsFunc(gaps, func(gap finding.Gap) bool { return gap.Hides(scope) })
 }
 
 func causeFirst(m Mistake) string {
@@ -128,7 +128,7 @@ func MarkerRefusal(r Record, next Revision) string {
 	var markers []Mistake
 	for _, m := range next.Mistakes {
 		if m.Rule == finding.RemovedValue {
-			m.Added = !mayBeReturn && m.Since <= r.Desired.Checks && !mayHide(r.Desired.Gaps, m.Spot)
+			m.Added = !mayBeReturn && m.Since <= r.Desired.Checks && !mayHide(r.Desired.Gaps, m.MistakeScope)
 			markers = append(markers, m)
 		}
 	}

@@ -63,10 +63,11 @@ func TestOnlyAChangeThatAddsAMistakeIsRefused(t *testing.T) {
 
 func TestNewRulesNeitherBlockAnOldMistakeNorReleaseABlockedOne(t *testing.T) {
 	const rule = finding.MissingImport
-	spot := finding.Spot{Rule: rule}
-	blocked, old := Mistake{ID: "blocked", Spot: spot, Since: 1}, Mistake{ID: "old", Spot: spot, Since: 2}
+	scope := finding.MistakeScope{Rule: rule}
+	blocked := Mistake{ID: "blocked", MistakeScope: scope, Since: 1}
+	old := Mistake{ID: "old", MistakeScope: scope, Since: 2}
 	renamed := []finding.Gap{{Kind: finding.GapUnreadFile, Rule: rule}}
-	require.True(t, mayHide(renamed, spot))
+	require.True(t, mayHide(renamed, scope))
 	r := Record{Stable: &Revision{Hash: "a", Spec: []byte("{}"), Checks: 1, Gaps: renamed}}
 	r.Desired = Revision{Hash: "b", Checks: 1, Mistakes: []Mistake{blocked}, Gaps: renamed}
 	blocked.Since = 2

@@ -29,7 +29,7 @@ func (r Record) IsReturn(target Revision) bool {
 	if r.Stable == nil || r.Previous == nil || r.PreviousMark != MarkWayBack {
 		return false
 	}
-	return isUndoable(*r.Stable, target) && restores(*r.Previous, target)
+	return hasUserEdit(*r.Stable, target) && restores(*r.Previous, target)
 }
 
 // isReturning reports whether the candidate is a return.

@@ -15,12 +15,12 @@ import (
 
 // returning returns a record whose candidate is the previous revision, which has served with a mistake.
 func returning() Record {
-	spot := finding.SpotOf(finding.Finding{Rule: finding.KeyMismatch, Subject: finding.Subject{Name: "old"}})
+	scope := finding.ScopeOf(finding.Finding{Rule: finding.KeyMismatch, Subject: finding.Subject{Name: "old"}})
 	previous := Revision{
 		Name: "a", Hash: "a", Spec: []byte(`{"version":"10.6-lts"}`), Checks: 2,
 		Template:   []byte(`{"metadata":{"labels":{"` + datapower.VersionLabel + `":"10.6.0.1"}}}`),
 		ConfigMaps: map[string]string{"shop": "a"},
-		Mistakes:   []Mistake{{ID: "old", Message: "wrong key", Since: 2, Spot: spot, Refused: true}},
+		Mistakes:   []Mistake{{ID: "old", Message: "wrong key", Since: 2, MistakeScope: scope, Refused: true}},
 	}
 	stable := Revision{Name: "b", Hash: "b", Spec: previous.Spec, Checks: 2, ConfigMaps: map[string]string{"shop": "b"}}
 	return Record{Previous: &previous, Stable: &stable, Desired: previous}

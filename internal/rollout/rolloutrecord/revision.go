@@ -72,7 +72,7 @@ type Mistake struct {
 	Place string `json:"place,omitempty"`
 	// Message says what is wrong and what to do.
 	Message string `json:"message"`
-	finding.Spot
+	finding.MistakeScope
 	// Since is the first edition of the rules that finds the mistake.
 	Since int `json:"since,omitempty"`
 	// Added is true if an earlier edition has found that the stable revision lacks the mistake.

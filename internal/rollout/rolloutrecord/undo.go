@@ -36,7 +36,7 @@ func wayBackOfCandidate(r Record) rolloutstate.WayBack {
 	switch {
 	case isRestart, len(r.Stable.Spec) == 0:
 		return rolloutstate.NoWayBack
-	case isUndoable(*r.Stable, r.Desired):
+	case hasUserEdit(*r.Stable, r.Desired):
 		return rolloutstate.ByUndo
 	case isRenewal && r.HasSitePart():
 		return rolloutstate.BySecretsOrSite
@@ -75,9 +75,9 @@ func NeedsPin(r Record, target Revision, firmware string, live VersionChoice) bo
 	return live != VersionChoice{Version: restored.Version, Firmware: firmware}
 }
 
-// isUndoable reports whether two revisions may differ in something that an undo restores. It is false for a restart, a
+// hasUserEdit reports whether two revisions may differ in something that an undo restores. It is false for a restart, a
 // renewal and a site change.
-func isUndoable(before, after Revision) bool {
+func hasUserEdit(before, after Revision) bool {
 	if before.Hash == after.Hash {
 		return false
 	}
@@ -108,7 +108,7 @@ func retireStable(r Record) Record {
 	switch {
 	case r.Stable == nil:
 	case r.Stable.Hash == r.Desired.Hash: // kubectl rollout restart renames a template without changing it.
-	case isUndoable(*r.Stable, r.Desired):
+	case hasUserEdit(*r.Stable, r.Desired):
 		r.PreviousMark = markOfStable(r)
 		r.Previous = r.Stable
 		r.Replaced = nil

@@ -10,5 +10,5 @@ func (r Record) HasUnstableEdit() bool { return r.HasBegunChange() && !r.IsBackA
 
 // IsBackAt reports whether the desired revision has the pod fields and the ConfigMaps of an earlier revision.
 func (r Record) IsBackAt(earlier Revision) bool {
-	return !isUndoable(earlier, r.Desired) || restores(earlier, r.Desired)
+	return !hasUserEdit(earlier, r.Desired) || restores(earlier, r.Desired)
 }

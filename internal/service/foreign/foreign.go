@@ -102,9 +102,6 @@ func IsAdopted(pod *corev1.Pod, set *appsv1.StatefulSet) bool {
 // RunsGateway reports whether a pod has the container that both operators use for the gateway.
 func RunsGateway(pod corev1.PodSpec) bool { return gatewaypod.ContainerSpec(pod).Name != "" }
 
-// GatewayOf returns the gateway's container. It is empty for a pod without one.
-func GatewayOf(pod corev1.PodSpec) corev1.Container { return gatewaypod.ContainerSpec(pod) }
-
 // ImageOf returns the image that the other operator has asked for. A policy may have rewritten that of the pod.
 func (g Gateways) ImageOf(pod *corev1.Pod) string {
 	if g.Set != nil && gatewaypod.Revision(pod) == g.Set.Status.UpdateRevision {

@@ -105,6 +105,9 @@ service:
   ClaimsOfDeletedService:
     meaning: A PVC of a deleted service with the same name still exists.
     next: [removeLeftover]
+  ClaimUnassigned:
+    meaning: A new service would start with empty volumes beside a PVC that may have its data.
+    next: [followMessage]
   ClusterError:
     meaning: Several requests to the API server have failed in a row.
     next: [repairCluster]
@@ -295,7 +298,7 @@ service:
     meaning: A new gateway has not joined the running group of a peering.
     next: [undo]
   PeeringUnprotected:
-    meaning: An edit would erase a hand-written peering of two gateways that is not monitored, so no gateway is replaced.
+    meaning: A change would erase a hand-written peering of two gateways that is not monitored, so no gateway is replaced.
     next: [monitorPeering, discardPeering]
   PeeringReset:
     meaning: A reset has removed the stale peers of a gateway, or a peering starts again with an empty group.
@@ -586,7 +589,7 @@ api:
     meaning: The objects of the API cannot be created or changed.
     next: [releaseRoute, correctAPI]
   PathConflict:
-    meaning: Another API has the path, a route cannot hold one more API below its path, or the route for / cannot refuse the path of a closed or internal API.
+    meaning: Another API has the path, a route cannot hold one more API below its path, or the route for / cannot mask the path of a closed or internal API.
     next: [resolveConflict]
   PodsAnnotated:
     meaning: The implementation's pods are annotated.

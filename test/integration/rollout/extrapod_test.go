@@ -14,11 +14,9 @@ import (
 
 const surging = "updateStrategy: {mode: automatic, maxSurge: 1}"
 
-var watchOutage = (*rollouttest.Service).WatchOutage
-
 func TestOneGatewayServesThroughAWrongAndAGoodChange(t *testing.T) {
 	s := shared.Start(t, "surge-gated", rollouttest.QuickGate, "replicas: 1", rollouttest.ExposedWeb)
-	good, first, wasDown := s.Desired(), s.UIDs("pod/gw-0"), watchOutage(s)
+	good, first, wasDown := s.Desired(), s.UIDs("pod/gw-0"), s.WatchOutage()
 	s.Promotes(good)
 	s.Patch("dp/gw", `{"spec":{"updateStrategy":{"mode":"automatic","maxSurge":1}}}`)
 	bad := s.Edit("shop", "b.cfg", rollouttest.MissingFile)

@@ -111,7 +111,7 @@ func TestASingleGatewayMovesWithoutAnOutageOnlyWithTheExtraPod(t *testing.T) {
 	assert.NotContains(t, err.Error(), "outage")
 	s := &rollouttest.Service{Env: e}
 	old := s.UIDs("pod/gw-0")
-	wasDown := watchOutage(s)
+	wasDown := s.WatchOutage()
 	_, err = rollouttest.Migrate(e, "y\n")
 	require.NoError(t, err)
 	assert.NotEqual(t, old, s.UIDs("pod/gw-0"))

@@ -15,13 +15,12 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/preview"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/move"
 )
 
-const effectOutage = "outage"
-
 // deployable are the effects of a plan with which the operator deploys a service.
-var deployable = []string{"nothing", "update", "restart", effectOutage}
+var deployable = []string{forecast.Nothing, forecast.Update, forecast.Restart, forecast.Outage}
 
 // approval is the result of a check that has passed.
 type approval struct {
@@ -107,7 +106,7 @@ func questionOf(found state, plan datapowerservice.Forecast, assumptions []strin
 	if len(found.old.Pods) > 0 {
 		lines[0] = fmt.Sprintf("This replaces the gateways of %s (%d), one at a time.", name, len(found.old.Pods))
 		add("An old pod that is lost meanwhile cannot return. A new pod takes its place.")
-		if plan.Effect == effectOutage {
+		if plan.Effect == forecast.Outage {
 			add("The service has a single gateway, so clients have an outage until the new gateway is ready.")
 		}
 		if !slices.Contains(plan.Protection, "peering") {

@@ -20,6 +20,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
 )
 
 // planWorkers is the number of services that are planned at the same time.
@@ -148,14 +149,14 @@ func (p planner) forecastOfApply(ctx context.Context, c Change) datapowerservice
 	inputs, err := p.inputsOf(ctx, c)
 	if errors.Is(err, errEncrypted) && c.live == nil { // A new service has no clients that could be harmed.
 		p.remarks.skip("the configuration of the new %s, because it needs an encrypted file", keyOf(c.resource))
-		return datapowerservice.Forecast{Effect: effectUpdate, Cause: "creates the gateways"}
+		return datapowerservice.Forecast{Effect: forecast.Update, Cause: "creates the gateways"}
 	}
 	if err != nil {
 		return forecastOf(ctx, err)
 	}
 	p.readAhead(ctx, c.resource)
 	final := p.forecast(ctx, c, p.objects.with(inputs...))
-	if final.Effect == effectUnknown {
+	if final.Effect == forecast.Unknown {
 		return final
 	}
 	if err := p.testDefaultValues(ctx, c); err != nil {

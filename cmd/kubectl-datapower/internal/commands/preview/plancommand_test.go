@@ -14,9 +14,8 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
 )
-
-type forecast = datapowerservice.Forecast
 
 func TestFailOnFailsForItsEffectAndForEachWorseEffect(t *testing.T) {
 	for failOn, failing := range map[string]string{
@@ -30,7 +29,7 @@ func TestFailOnFailsForItsEffectAndForEachWorseEffect(t *testing.T) {
 	} {
 		require.NoError(t, planFlags{failOn: failOn}.check())
 		for _, effect := range datapowerservice.Effects {
-			r := report{Services: []row{{Forecast: forecast{Effect: "nothing"}}, {Forecast: forecast{Effect: effect}}}}
+			r := report{Services: []row{{Effect: "nothing"}, {Effect: effect}}}
 			fails := errors.Is(r.check(failOn), ErrEffect)
 			assert.Equal(t, slices.Contains(strings.Fields(failing), effect), fails, "%s, --fail-on %s", effect, failOn)
 		}
@@ -41,8 +40,8 @@ func TestRefusalsAndFindingsStandUncutBelowTheTable(t *testing.T) {
 	long := strings.Repeat("spec.users[0].accessLevel is wrong; ", 50) + "end"
 	var out strings.Builder
 	report{Services: []row{
-		{Namespace: "a", Name: "one", Forecast: forecast{Effect: "refused", Cause: long + "\nsecond"}},
-		{Namespace: "a", Name: "two", Forecast: forecast{Effect: "restart", Findings: []string{long}}},
+		{Namespace: "a", Name: "one", Forecast: forecast.Forecast{Effect: "refused", Cause: long + "\nsecond"}},
+		{Namespace: "a", Name: "two", Forecast: forecast.Forecast{Effect: "restart", Findings: []string{long}}},
 	}}.write(&out)
 	assert.Regexp(t, `one +refused +- +- +see below\n`, out.String())
 	assert.Contains(t, out.String(), "DataPowerService a/one:\n  refused: "+long+"\n  refused: second\n")
@@ -51,7 +50,7 @@ func TestRefusalsAndFindingsStandUncutBelowTheTable(t *testing.T) {
 
 func TestTheMistakeThatBlocksAChangeIsPrintedOnce(t *testing.T) {
 	var out strings.Builder
-	row{Forecast: forecast{
+	row{Forecast: forecast.Forecast{
 		Effect: "blocked", Cause: "a.js: a syntax error: correct the file (ConfigMap a, line 8)",
 		Findings: []string{"ConfigMap a, line 8: a syntax error: correct the file", "ConfigMap b: another mistake"},
 	}}.writeDetails(&out)
@@ -62,18 +61,18 @@ func TestTheMistakeThatBlocksAChangeIsPrintedOnce(t *testing.T) {
 func TestTheOrderOfTheWritesCanOnlyMakeAForecastWorse(t *testing.T) {
 	for _, c := range []struct {
 		final      string
-		between    forecast
+		between    forecast.Forecast
 		want, note string
 	}{
-		{"restart", forecast{Effect: "outage"}, "outage", "^the outage depends .* DataPowerService gw first$"},
-		{"restart", forecast{Effect: "outage", WaitsFor: []string{"pause"}}, "restart", "^$"},
-		{"restart", forecast{Effect: "refused"}, "restart", "^$"},
-		{"restart", forecast{Effect: "restart", Restarts: 2}, "restart", "^$"},
-		{"restart", forecast{Effect: "unknown"}, "unknown", "^$"},
-		{"blocked", forecast{Effect: "outage"}, "blocked", "^an outage depends"},
-		{"refused", forecast{Effect: "restart", Restarts: 2}, "refused", "^a restart depends"},
+		{"restart", forecast.Forecast{Effect: "outage"}, "outage", "^the outage depends .* DataPowerService gw first$"},
+		{"restart", forecast.Forecast{Effect: "outage", WaitsFor: []string{"pause"}}, "restart", "^$"},
+		{"restart", forecast.Forecast{Effect: "refused"}, "restart", "^$"},
+		{"restart", forecast.Forecast{Effect: "restart", Restarts: 2}, "restart", "^$"},
+		{"restart", forecast.Forecast{Effect: "unknown"}, "unknown", "^$"},
+		{"blocked", forecast.Forecast{Effect: "outage"}, "blocked", "^an outage depends"},
+		{"refused", forecast.Forecast{Effect: "restart", Restarts: 2}, "refused", "^a restart depends"},
 	} {
-		got := withEarlyEffect(forecast{Effect: c.final}, c.between, "DataPowerService gw")
+		got := withEarlyEffect(forecast.Forecast{Effect: c.final}, c.between, "DataPowerService gw")
 		assert.Equal(t, c.want, got.Effect, c)
 		assert.Regexp(t, c.note, strings.Join(got.Notes, ""), c)
 	}

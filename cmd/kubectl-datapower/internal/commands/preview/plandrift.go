@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
 )
 
 // withDriftKept corrects a forecast for a tool that does not restore a field that someone else has changed. For
@@ -16,7 +17,7 @@ import (
 func (p planner) withDriftKept(
 	ctx context.Context, c Change, inputs []input, final datapowerservice.Forecast,
 ) datapowerservice.Forecast {
-	if len(c.drifted) == 0 || isAtLeast(final.Effect, effectOutage) {
+	if len(c.drifted) == 0 || isAtLeast(final.Effect, forecast.Outage) {
 		return final
 	}
 	c.resource = c.resource.DeepCopy()
@@ -29,8 +30,8 @@ func (p planner) withDriftKept(
 	}
 	note := "Helm 3 may keep the live " + strings.Join(fields, ", ")
 	kept := p.forecast(ctx, c, p.objects.with(inputs...))
-	if p.inAnyOrder(ctx, c, inputs, kept).Effect == effectOutage {
-		final.Effect = effectOutage
+	if p.inAnyOrder(ctx, c, inputs, kept).Effect == forecast.Outage {
+		final.Effect = forecast.Outage
 		note += ": restore the file's value first"
 	}
 	final.Notes = append(final.Notes, note)

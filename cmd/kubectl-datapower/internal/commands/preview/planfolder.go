@@ -13,6 +13,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/manifest"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
 )
 
 // This file is the plan of the command deploy.
@@ -80,7 +81,7 @@ func (f FolderPlanner) Plan(ctx context.Context) (FolderPlan, error) {
 		}
 	}
 	// Others may have the inputs of a service whose effect is unknown.
-	plan.AwaitsOthers = r.awaitsOthers && plan.Effect != effectUnknown
+	plan.AwaitsOthers = r.awaitsOthers && plan.Effect != forecast.Unknown
 	return plan, err
 }
 

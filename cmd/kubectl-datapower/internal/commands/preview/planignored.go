@@ -11,6 +11,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
 )
 
 // withHeldBackFields names the changes that the service's ignore-drift rules will keep from its objects. It compares
@@ -19,7 +20,7 @@ func (p planner) withHeldBackFields(
 	ctx context.Context, c Change, inputs []input, final datapowerservice.Forecast,
 ) datapowerservice.Forecast {
 	rules := *p.writerOf(c.resource).IgnoredIfRendered
-	if len(rules) == 0 || c.live == nil || isAtLeast(final.Effect, effectRefused) {
+	if len(rules) == 0 || c.live == nil || isAtLeast(final.Effect, forecast.Refused) {
 		return final
 	}
 	planned, plannedErr := p.renderService(ctx, c, p.objects.with(inputs...))

@@ -18,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/chart"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
 )
 
 // hostSecret is the TLS Secret of one Ingress. Several Ingresses can have one host, usually with different classes.
@@ -61,12 +62,12 @@ func (p planner) withMissingIngressSecrets(
 		if !slices.Contains(final.Notes, note) {
 			final.Notes = append(final.Notes, note)
 		}
-		wouldServe := final.Gateways > 0 && !isAtLeast(final.Effect, effectOutage)
+		wouldServe := final.Gateways > 0 && !isAtLeast(final.Effect, forecast.Outage)
 		if next.isIssued || !wouldServe {
 			continue
 		}
 		if slices.ContainsFunc(previous, isPresent) {
-			final.Effect = effectOutage
+			final.Effect = forecast.Outage
 		}
 	}
 	return final

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/chart"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
 )
 
 // withTwoIngresses returns a service that offers one host through two Ingress classes, with these TLS Secrets.
@@ -40,15 +41,15 @@ func TestEachIngressOfAHostHasItsOwnTLSSecret(t *testing.T) {
 		effect        string
 		notes         int
 	}{
-		{[2]string{"good", "good"}, [2]string{"missing", "good"}, effectOutage, 1},
-		{[2]string{"good", "good"}, [2]string{"good", "missing"}, effectOutage, 1},
-		{[2]string{"good", "good"}, [2]string{"missing", "missing"}, effectOutage, 1},
-		{[2]string{"good", "missing"}, [2]string{"missing", "missing"}, effectOutage, 1},
-		{[2]string{"good", ""}, [2]string{"good", "missing"}, effectUpdate, 1},
-		{[2]string{"missing", "good"}, [2]string{"missing", "good"}, effectUpdate, 0},
+		{[2]string{"good", "good"}, [2]string{"missing", "good"}, forecast.Outage, 1},
+		{[2]string{"good", "good"}, [2]string{"good", "missing"}, forecast.Outage, 1},
+		{[2]string{"good", "good"}, [2]string{"missing", "missing"}, forecast.Outage, 1},
+		{[2]string{"good", "missing"}, [2]string{"missing", "missing"}, forecast.Outage, 1},
+		{[2]string{"good", ""}, [2]string{"good", "missing"}, forecast.Update, 1},
+		{[2]string{"missing", "good"}, [2]string{"missing", "good"}, forecast.Update, 0},
 	} {
 		change := Change{live: withTwoIngresses(t, c.before), resource: withTwoIngresses(t, c.after)}
-		got := p.withMissingIngressSecrets(t.Context(), change, forecast{Effect: effectUpdate, Gateways: 1})
+		got := p.withMissingIngressSecrets(t.Context(), change, forecast.Forecast{Effect: forecast.Update, Gateways: 1})
 		assert.Equal(t, c.effect, got.Effect, c)
 		assert.Len(t, got.Notes, c.notes, c)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/manifest"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
@@ -102,7 +103,7 @@ func (p planner) applyInput(ctx context.Context, file *unstructured.Unstructured
 		return input{stored: file}, p.checkInputLocally(file, m)
 	}
 	applied, err := p.applier().Apply(ctx, file, &m)
-	if apierrors.IsForbidden(err) && forecastOf(ctx, err).Effect == effectUnknown {
+	if apierrors.IsForbidden(err) && forecastOf(ctx, err).Effect == forecast.Unknown {
 		p.remarks.skip("whether the API server accepts %s, because you may not write it", keyOf(file))
 		return input{stored: file}, p.checkInputLocally(file, m)
 	}

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
 )
 
 // inAnyOrder corrects a forecast for each order in which the operator can see the writes.
@@ -25,7 +26,7 @@ func (p planner) inAnyOrder(
 func (p planner) withInputsFirst(
 	ctx context.Context, c Change, inputs []input, final datapowerservice.Forecast,
 ) datapowerservice.Forecast {
-	if c.live == nil || final.Effect == effectOutage {
+	if c.live == nil || final.Effect == forecast.Outage {
 		return final
 	}
 	used := p.filesUsedBy(c.live)
@@ -46,7 +47,7 @@ func (p planner) withInputsFirst(
 func (p planner) withValuesLast(
 	ctx context.Context, c Change, inputs []input, final datapowerservice.Forecast,
 ) datapowerservice.Forecast {
-	if c.live == nil || p.installed == nil || final.Effect == effectOutage {
+	if c.live == nil || p.installed == nil || final.Effect == forecast.Outage {
 		return final
 	}
 	editsInput := slices.ContainsFunc(inputs, func(in input) bool { return !in.isUnchanged })
@@ -61,15 +62,15 @@ func (p planner) withValuesLast(
 // that protects the service.
 func withEarlyEffect(final, between datapowerservice.Forecast, first string) datapowerservice.Forecast {
 	remedy := " depends on the order of the writes: apply " + first + " first"
-	isStopped := isAtLeast(final.Effect, effectBlocked)
+	isStopped := isAtLeast(final.Effect, forecast.Blocked)
 	switch {
-	case between.Effect == effectUnknown:
+	case between.Effect == forecast.Unknown:
 		return withUnknown(final, between)
 	case slices.Contains(between.WaitsFor, "pause"):
-	case between.Effect == effectOutage && isStopped:
+	case between.Effect == forecast.Outage && isStopped:
 		final.Notes = append(final.Notes, "an outage"+remedy)
-	case between.Effect == effectOutage:
-		final.Effect = effectOutage
+	case between.Effect == forecast.Outage:
+		final.Effect = forecast.Outage
 		final.Notes = append(final.Notes, "the outage"+remedy)
 	case between.Restarts > 0 && isStopped:
 		final.Notes = append(final.Notes, "a restart"+remedy)
@@ -79,7 +80,7 @@ func withEarlyEffect(final, between datapowerservice.Forecast, first string) dat
 
 // withUnknown returns the forecast if a further check has no result. A refusal keeps its object, field and reason.
 func withUnknown(final, unknown datapowerservice.Forecast) datapowerservice.Forecast {
-	if final.Effect != effectRefused {
+	if final.Effect != forecast.Refused {
 		return unknown
 	}
 	final.Notes = append(final.Notes, unknown.Cause)
@@ -95,13 +96,13 @@ func (p planner) forecastBetween(ctx context.Context, c Change, inputs []input) 
 	}
 	cluster := overlay{cluster: p.objects.cluster}
 	withAll := p.forecast(ctx, between, cluster.with(inputs...))
-	if !isAtLeast(withAll.Effect, effectBlocked) || len(inputs) < 2 {
+	if !isAtLeast(withAll.Effect, forecast.Blocked) || len(inputs) < 2 {
 		return withAll
 	}
 	// A passing refusal is no effect. But another input may have begun a rollout before the refused input arrives.
 	for _, in := range inputs {
 		withOne := p.forecast(ctx, between, cluster.with(in))
-		if withOne.Effect == effectOutage {
+		if withOne.Effect == forecast.Outage {
 			return withOne
 		}
 	}

@@ -11,19 +11,11 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
 )
 
 // ErrEffect is returned if a service has the effect of --fail-on, or a worse one.
 var ErrEffect = errors.New("the plan does not pass --fail-on")
-
-// These are some of [datapowerservice.Effects].
-const (
-	effectUpdate  = "update"
-	effectOutage  = "outage"
-	effectBlocked = "blocked"
-	effectRefused = "refused"
-	effectUnknown = "unknown"
-)
 
 func isAtLeast(effect, threshold string) bool {
 	return slices.Index(datapowerservice.Effects, effect) >= slices.Index(datapowerservice.Effects, threshold)
@@ -112,7 +104,7 @@ func (r row) gateways() string {
 
 func (r row) causes() string {
 	texts := []string{r.Cause}
-	if isAtLeast(r.Effect, effectBlocked) {
+	if isAtLeast(r.Effect, forecast.Blocked) {
 		texts = []string{"see below"}
 	}
 	for _, wait := range r.WaitsFor {
@@ -128,13 +120,13 @@ func (r row) causes() string {
 // compares the parts between the colons, because the cause has those parts in another order.
 func (r row) isBlockedBy(finding string) bool {
 	isNew := func(part string) bool { return !strings.Contains(r.Cause, part) }
-	return isAtLeast(r.Effect, effectBlocked) && !slices.ContainsFunc(strings.Split(finding, ": "), isNew)
+	return isAtLeast(r.Effect, forecast.Blocked) && !slices.ContainsFunc(strings.Split(finding, ": "), isNew)
 }
 
 // writeDetails prints the refusals and the findings of a service in full.
 func (r row) writeDetails(w io.Writer) {
 	var lines []string
-	if isAtLeast(r.Effect, effectBlocked) {
+	if isAtLeast(r.Effect, forecast.Blocked) {
 		for cause := range strings.Lines(r.Cause) {
 			lines = append(lines, r.Effect+": "+strings.TrimSpace(cause))
 		}

@@ -7,11 +7,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
 )
 
 func TestTheGatewaysOfANewServiceAreShownAsNew(t *testing.T) {
-	forecast := datapowerservice.Forecast{Effect: effectUpdate, Gateways: 3}
-	assert.Equal(t, "3 new", row{Forecast: forecast, isNew: true}.gateways())
-	assert.Equal(t, "0 of 3", row{Forecast: forecast}.gateways())
+	predicted := forecast.Forecast{Effect: forecast.Update, Gateways: 3}
+	assert.Equal(t, "3 new", row{Forecast: predicted, isNew: true}.gateways())
+	assert.Equal(t, "0 of 3", row{Forecast: predicted}.gateways())
 }
