@@ -131,7 +131,7 @@ func (d *Directory) longer(outer outerRoute) (rules []rule) {
 		if n.isShield {
 			shields = append(shields, copied{nested: n})
 		} else if host, isHidden := hides(outer.Route, n.route); isHidden {
-			copies = append(copies, copied{n, host})
+			copies = append(copies, copied{nested: n, host: host})
 		}
 	}
 	slices.SortFunc(copies, inRuleOrder)
