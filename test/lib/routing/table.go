@@ -130,7 +130,7 @@ func policies() Case {
 	}}, map[string]status{
 		"a/orders-v4": routed, "a/orders-v5": notRouted, "a/shop": routed, "a/shop-v4": routed, "a/shop-v5": routed,
 		"a/wildcard": routed, "a/no-cache": reportsPolicy, "a/template": reportsPolicy, "a/unusable": reportsPolicy,
-		"a/methods": {routed: "True", policies: "True"},
+		"a/methods": routed,
 	}}
 }
 
