@@ -66,11 +66,11 @@ func TestAnEditOfAHandWrittenPairWaitsForTheUsersChoice(t *testing.T) {
 
 func TestARenewalOfAHandWrittenPairWaitsUntilTheOldCertificateExpiresSoon(t *testing.T) {
 	t.Parallel()
-	const notice, wait = 30 * 24 * time.Hour, 90 * time.Second
+	const notice, wait = 30 * 24 * time.Hour, time.Minute
 	deadline := time.Now().Add(wait).UTC()
 	old, oldKey := shapes.KeyPair(deadline.AddDate(-1, 0, 0), deadline.Add(notice))
 	e := shared.In(t, "pair-renewal")
-	e.Kubectl("create", "configmap", "own", "--from-literal=a.cfg="+shapes.Credentials+"\ntop\n"+ownPeering)
+	e.Kubectl("create", "configmap", "own", "--from-literal=a.cfg="+ownPeering+shapes.Credentials)
 	e.Kubectl("create", "secret", "generic", "tls", "--from-literal=tls.crt="+old, "--from-literal=tls.key="+oldKey)
 	s := shared.WithEntry(rollouttest.Create(e, "replicas: 2",
 		"domains: [{name: shop, dpApp: {config: [own]}, certs: [{certType: usrcerts, secret: tls}]}]"))
