@@ -45,7 +45,8 @@ func TestNoErrorOfABuildQuotesTheValueOfASecret(t *testing.T) {
 		folder := folderWith(t, map[string]string{
 			"base/kustomization.yaml": c.list, "base/a.env": c.env,
 			"component/kustomization.yaml": "kind: Component\n" + c.list, "component/a.env": c.env,
-			"overlay/kustomization.yaml": "resources: [../base]", "user/kustomization.yaml": "components: [../component]",
+			"overlay/kustomization.yaml": "resources: [../base]",
+			"user/kustomization.yaml":    "components: [../component]",
 		})
 		for _, built := range []string{"base", "overlay", "user"} {
 			_, err := Read(Sources{Files: []string{filepath.Join(folder, built)}})
