@@ -17,7 +17,7 @@ func TestOnlyAnOpenAndPublicAPIWithAFreePathIsRouted(t *testing.T) {
 	e.Apply(env.ExposedAPI("admin", "/private/admin"))
 	e.Becomes("virtualservice/admin", answers, "prodcatapi;")
 
-	e.Apply(env.ExposedAPI("second", "/private/admin"))
+	e.Apply(env.ExposedAPI("second", "/private/admin", "implementation: other"))
 	e.Says("exposedapi/second", "Routed", "False PathConflict")
 	e.Delete("exposedapi/second")
 	e.Gone("exposedapi/second")
