@@ -3,6 +3,8 @@
 package rolloutrecord
 
 import (
+	"slices"
+
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
@@ -40,4 +42,14 @@ func onlyGateway() rolloutstate.Verdict {
 		Message: "a scale-down has removed the soaking canary, and the next canary would replace the only gateway; " +
 			"the soak begins again when the service has two gateways",
 	}
+}
+
+// mayDuplicateCanary reports whether Kubernetes is about to create a pod, while a candidate without a name may be the
+// revision that already soaks. That happens after the revert of a second edit.
+func mayDuplicateCanary(r Record, o Observation) bool {
+	present := int32(len(o.Pods)) - o.terminating()
+	othersServe := rolloutstate.Count(o.Pods, rolloutstate.Pod.Serves) == present
+	createsPod := present < o.Replicas && othersServe && !o.IsRefused
+	soaks := func(pod rolloutstate.Pod) bool { return pod.Soaks }
+	return r.Desired.Name == "" && createsPod && slices.ContainsFunc(o.Pods, soaks)
 }
