@@ -57,11 +57,14 @@ func (p Plan) ObstacleAdvice(service metav1.Object) string {
 		return ""
 	}
 	advice := "a site change cannot begin: " + p.Obstacle.Message
-	if p.Obstacle.Reason == datapower.ReasonPeeringUnprotected { // The message has its own commands.
+	if p.Obstacle.hasOwnCommands() {
 		return advice
 	}
 	return advice + "; to override this check, run " + Command("accept", service)
 }
+
+// hasOwnCommands reports whether the message says how to accept the change, and ends with a command.
+func (v Verdict) hasOwnCommands() bool { return v.Reason == datapower.ReasonPeeringUnprotected }
 
 // RestoreCommand returns the command after which the operator restores the [Plan.BlockingSecrets], or "".
 func (p Plan) RestoreCommand(service metav1.Object) string {
@@ -98,6 +101,10 @@ func (p Plan) Advice(v Verdict, service metav1.Object) string {
 	undo := p.UndoCommand(service)
 	restore := p.RestoreCommand(service)
 	switch {
+	case v.hasOwnCommands() && undo != "":
+		return message + " ; to take the change back: " + undo
+	case v.hasOwnCommands():
+		return message
 	case restore != "":
 		return message + ": accept the change, or let the operator restore the earlier content with " + restore
 	case v.FirstInstallation:
