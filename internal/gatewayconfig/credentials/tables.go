@@ -5,6 +5,7 @@ package credentials
 import (
 	"slices"
 	"strings"
+	"unicode"
 )
 
 const (
@@ -32,13 +33,13 @@ func secretColumns(table string) []int {
 	return nil
 }
 
-// cellsOf returns the cells of a line that are not empty, with underscores in the place of blanks.
+// cellsOf returns the cells of a line that are not empty, each as its words with underscores between them.
 func cellsOf(line string) (cells []string) {
 	isSeparator := func(r rune) bool { return strings.ContainsRune(cellSeparators, r) }
+	endsWord := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 	for cell := range strings.FieldsFuncSeq(line, isSeparator) {
-		cell = strings.Trim(cell, cellPadding)
-		if cell != "" {
-			cells = append(cells, strings.ReplaceAll(cell, " ", "_"))
+		if words := strings.FieldsFunc(cell, endsWord); len(words) > 0 {
+			cells = append(cells, strings.Join(words, "_"))
 		}
 	}
 	return cells
