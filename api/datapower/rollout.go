@@ -11,8 +11,8 @@ const AcceptRevisionAnnotation = "datapower.ibm.com/accept-revision"
 // new value repeats the check once. Keeping or removing the annotation has no effect.
 const RetryRolloutAnnotation = "datapower.ibm.com/retry-rollout"
 
-// AllowPeeringLossAnnotation on a DataPowerService with the value "true" lets edits restart the two gateways of a
-// hand-written peering that is not monitored. Each such edit can erase the peering's data.
+// AllowPeeringLossAnnotation on a DataPowerService with the value "true" lets changes restart the two gateways of a
+// hand-written peering that is not monitored. Each such change can erase the peering's data.
 const AllowPeeringLossAnnotation = "datapower.ibm.com/allow-peering-loss"
 
 // VerdictAnnotation on a DataPowerRollout holds the result of the rollout gate as JSON. Only the operator writes it.
