@@ -37,7 +37,7 @@ var (
 		regexp.MustCompile(`^\r?\n\s*value:[ \t]*([^\s"']\S*)` + endOfProperty), // the same in YAML
 	}
 	setterValue   = regexp.MustCompile(`^\(\s*` + quoted + `\s*\)`)
-	propertyStart = regexp.MustCompile(`^[\s\x{feff}#-]*(export |set )?[\w.-]*$`)
+	propertyStart = regexp.MustCompile(`^[\s\x{feff}#-]*(export |set )?([\w.-]|\[\d+\])*$`)
 	propertyValue = regexp.MustCompile(`^[ \t]*[:=][ \t]*(\S+)` + endOfProperty)
 	// spacedValue follows its name after a blank, which only a .properties file permits.
 	spacedValue = regexp.MustCompile(`^[ \t]+([^\s:=]\S*)` + endOfProperty)
@@ -48,6 +48,12 @@ var (
 	queryValue     = regexp.MustCompile(`^=([^&;<"'\x60\s]+?)(?:[&;<\x60\s]|\\?["']|$)`)
 	// connectionValue may contain "&", which separates nothing in a connection string.
 	connectionValue = regexp.MustCompile(`^=([^;<"'\x60\s]+?)(?:[;<\x60\s]|\\?["']|$)`)
+	// dataParameters has further forms by the character before the name. In a program, these forms are code.
+	dataParameters = map[string]*regexp.Regexp{
+		"=": queryValue, ":": queryValue,
+		",": regexp.MustCompile(`^=([^,<"'\s]+?)(?:[,<\s]|\\?["']|$)`),         // Redis
+		";": regexp.MustCompile(`^ += *([^;<"'\s]+?) *(?:[;<\r\n]|\\?["']|$)`), // blanks around "="
+	}
 
 	// pagingName matches the name of a position in a list of results.
 	pagingName = regexp.MustCompile(`(page|paging|pagination|next|continuation)[_-]?token$`)
@@ -68,7 +74,8 @@ var (
 	anywhere = map[string]*regexp.Regexp{
 		"://":     regexp.MustCompile(`^[^/\s:@"'<>()\[]*:[^@/\s"'<>${][^@/\s"'<>]*@`),
 		"bearer ": regexp.MustCompile(`^([\w.~+/-]{16,}\d|[a-z]*\d[\w.~+/-]{15})`),
-		".eyj":    regexp.MustCompile(`^[\w-]{16}`), // the claims of a JSON web token
+		".eyj":    regexp.MustCompile(`^[\w-]{16}`),                    // the claims of a JSON web token
+		":thin:":  regexp.MustCompile(`^\w+/[^@\s"'<>${][^@\s"'<>]*@`), // Oracle's JDBC URL
 		"encode(": encodedLogin, "buffer(": encodedLogin, "buffer.from(": encodedLogin, "btoa(": encodedLogin,
 	}
 	encodedLogin = regexp.MustCompile(`^\s*["'][\w.@-]+:[^\s"'/][^\s"']*["']`)
@@ -202,6 +209,8 @@ func (m mention) hasLiteral(isProgram bool) bool {
 	switch {
 	case m.isLiteral(m.parameterValue(line, isProgram)):
 		return true
+	case !isProgram && m.isLiteral(m.dataParameterValue(line)):
+		return true
 	case strings.HasPrefix(m.name, "set") && m.isLiteral(valueOf(setterValue, m.after)):
 		return true
 	case !isProgram && propertyStart.MatchString(line) && m.isLiteral(bareValueOf(propertyValue, m.after)):
@@ -228,6 +237,16 @@ func (m mention) parameterValue(line string, isProgram bool) string {
 		return ""
 	}
 	return value
+}
+
+// dataParameterValue returns the value in one of the forms of dataParameters, or "".
+func (m mention) dataParameterValue(line string) string {
+	line = strings.TrimRight(line, " ")
+	form := dataParameters[line[max(0, len(line)-1):]]
+	if form == nil {
+		return ""
+	}
+	return valueOf(form, m.after)
 }
 
 // bareValueOf returns the value of a property. It leaves a value in quotes to [afterName].

@@ -98,6 +98,24 @@ func TestAPasswordThatAPersonHasChosenIsACredentialInEachForm(t *testing.T) {
 	}
 }
 
+func TestTheUsualConnectionStringsAndListsOfADataFileHaveCredentials(t *testing.T) {
+	for _, form := range []string{
+		`{"redis": "cache:6380,password=VALUE,ssl=True"}`,
+		`{"db": "Server = a; Password = VALUE; User = b"}`,
+		"url=jdbc:db2://a:50000/b:password=VALUE;user=c;\n",
+		"url=jdbc:oracle:thin:scott/VALUE@db:1521/a\n",
+		"db=Password=VALUE;Server=a\n",
+		"db: password=VALUE host=a\n",
+		"users[0].password=VALUE\n",
+	} {
+		for value, isCredential := range map[string]bool{"Gr33nTea!": true, "${DB_PASS1}": false} {
+			text := strings.ReplaceAll(form, "VALUE", value)
+			assert.Equal(t, isCredential, becomesMarker("a.properties", text), text)
+		}
+	}
+	assert.False(t, becomesMarker("a.js", `var a=1,token=e.t1||b;`))
+}
+
 func TestAPlainValueOrAPlaceholderIsNoCredential(t *testing.T) {
 	for _, value := range []string{
 		"changeit", "Password:", "Contraseña", "YOUR_API_KEY", "X-IBM-Client-Secret", ".data-api", "$password",
