@@ -18,7 +18,7 @@ func erasesPeering(r Record, o Observation) bool {
 		return false
 	}
 	isRestart := r.Desired.Hash == r.Stable.Hash
-	goesBack := hasUserEdit(*r.Stable, r.Desired) && returnsToPrevious(r)
+	goesBack := !r.IsBackAt(*r.Stable) && returnsToPrevious(r)
 	deadline, hasDeadline := renewalDeadline(r)
 	isDue := hasDeadline && !o.Now.Before(deadline)
 	mayErase := isRestart || goesBack || isDue
@@ -44,7 +44,7 @@ func RestartLoss(r Record, o Observation) string {
 // renewalDeadline returns the time from which an expiry would do more harm than the loss of the data. That is the first
 // notice of a certificate that the candidate replaces. An edit has no deadline, because only the user may release it.
 func renewalDeadline(r Record) (deadline time.Time, exists bool) {
-	if hasUserEdit(*r.Stable, r.Desired) {
+	if !r.IsBackAt(*r.Stable) {
 		return time.Time{}, false
 	}
 	for _, old := range r.Stable.Certificates {

@@ -142,6 +142,13 @@ func TestARenewalWaitsUntilACertificateThatItReplacesExpiresSoon(t *testing.T) {
 		assert.Equal(t, Blocked, plan.State, "the date releases no edit")
 		assert.NotContains(t, plan.Verdict.Message, "2030")
 
+		spelledOut := renewal
+		spelledOut.Stable = new(*renewal.Stable)
+		spelledOut.Desired.Spec = []byte(`{"priorityClassName":"high"}`)
+		spelledOut.Desired.Template = []byte(`{"spec":{"priorityClassName":"high"}}`)
+		spelledOut.Stable.Template = spelledOut.Desired.Template
+		assert.NotEqual(t, Blocked, Decide(spelledOut, o).State, "a default that is spelled out is no edit")
+
 		renewal.Desired.Certificates = edit.Stable.Certificates
 		plan = Decide(renewal, o)
 		assert.Equal(t, Blocked, plan.State, "the renewal replaces no recorded certificate")
