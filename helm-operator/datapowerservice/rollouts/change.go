@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/support"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
@@ -31,13 +32,19 @@ func (s *Stager) changeOf(
 			return nil, err
 		}
 	}
-	desired, err := s.desiredRevision(d, rendered, record)
+	desired, err := s.desiredRevision(d, rendered)
 	if err != nil {
 		return nil, err
 	}
 	desired.Spec, err = s.runningSpec(in.Resource, d.Service, desired)
 	if err != nil {
 		return nil, fmt.Errorf("record the spec: %w", err)
+	}
+	if d.Recorded == nil {
+		desired.Support = traffic.AsStored(needsOf(d, desired, record))
+		if err := desired.Support.CheckLimits(); err != nil {
+			return nil, err
+		}
 	}
 	return &rolloutrecord.Change{
 		Revision:         desired,
@@ -51,9 +58,7 @@ func (s *Stager) changeOf(
 }
 
 // desiredRevision returns the revision that a deployment asks for. set is the rendered StatefulSet.
-func (s *Stager) desiredRevision(
-	d Deployment, set *unstructured.Unstructured, record rolloutrecord.Record,
-) (rolloutrecord.Revision, error) {
+func (s *Stager) desiredRevision(d Deployment, set *unstructured.Unstructured) (rolloutrecord.Revision, error) {
 	if d.Recorded != nil {
 		return *d.Recorded, nil
 	}
@@ -65,10 +70,15 @@ func (s *Stager) desiredRevision(
 	desired = withFirmware(desired)
 	desired.Site = s.Site
 	desired.SiteFields = s.SiteFields
-	earlier := rolloutrecord.EarlierNeeds(record, desired.Hash)
-	needs := support.NeedsOf(d.Service, d.Rendered, d.Assembly.Ports, earlier...)
-	desired.Support = traffic.AsStored(needs)
-	return desired, needs.CheckLimits()
+	return desired, nil
+}
+
+// needsOf returns what the pods of a newly rendered revision depend on.
+func needsOf(d Deployment, desired rolloutrecord.Revision, record rolloutrecord.Record) traffic.Needs {
+	ports := d.Assembly.Ports
+	stillUnserved := rolloutrecord.StillUnserved(record, desired, ports.Open)
+	ports.Unserved = sets.List(sets.New(ports.Unserved...).Insert(stillUnserved...))
+	return support.NeedsOf(d.Service, d.Rendered, ports, rolloutrecord.EarlierNeeds(record, desired.Hash)...)
 }
 
 // withoutTemplate encodes a rendered StatefulSet without its pod template.

@@ -11,6 +11,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/traffic"
+	"github.com/datapower-operator/datapower-operator/internal/service/expose"
 )
 
 // Writes says which objects are written together with a plan.
@@ -49,6 +50,20 @@ func needsToday(r Revision) traffic.Needs {
 		return r.Needs().WithoutTrust()
 	}
 	return r.Needs()
+}
+
+// StillUnserved returns the targets that wait for a listener, and that go on waiting in a newly rendered revision. open
+// are the ports that its files prove. Newer checks may doubt that such a target is closed, but the clients use the
+// earlier target today. So only a proof or an edit of the user ends the wait.
+func StillUnserved(r Record, next Revision, open []int32) []int32 {
+	spec := ownSpec(r.Desired)
+	isEdited := hasUserEdit(r.Desired, next) || !equality.Semantic.DeepEqual(spec.Expose, ownSpec(next).Expose)
+	if isEdited || r.Desired.Support == nil || len(r.Desired.Support.Warnings) == 0 {
+		return nil
+	}
+	return slices.DeleteFunc(expose.TargetPorts(&spec), func(port int32) bool {
+		return slices.Contains(open, port) || slices.Contains(r.Desired.Support.Open, port)
+	})
 }
 
 // correctSupport applies to all revisions what a deployment says about their needs. previous are the needs of the

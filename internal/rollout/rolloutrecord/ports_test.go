@@ -95,3 +95,36 @@ func TestAPublishedEntryStaysWhenOnlyNewerChecksFindItsTargetUnserved(t *testing
 	r = deploy(r, "without the image", finding.Edition, moved, 8081)
 	assert.Equal(t, first, r.Desired.Needs().Entries, "an edit that ends the trust brings the served target back")
 }
+
+func TestAWaitingEntryGoesOnWaitingWhenOnlyNewerChecksTrustItsTarget(t *testing.T) {
+	o := Observation{Pods: ready("a", "a"), Replicas: 2, Writes: AllObjects}
+	deploy := func(r Record, revision Revision, target int32, open, unserved []int32) Record {
+		revision.Spec = fmt.Appendf(nil, `{"expose":{"ports":[{"name":"web","port":80,"targetPort":%d}]}}`, target)
+		revision.Support = traffic.AsStored(traffic.NeedsOf(traffic.Wanted{
+			Entries: expose.Entries(ownSpec(revision).Expose), Open: open,
+			Unserved: append(unserved, StillUnserved(r, revision, open)...),
+		}, EarlierNeeds(r, revision.Hash)...))
+		r, _ = Conclude(Next(r, o, &Change{Revision: revision, PreviousReplicas: 2}), o, Answers{})
+		return r
+	}
+	targetOf := func(r Record) int32 { return r.Desired.Needs().Entries[0].TargetPort.IntVal }
+	withFiles := func(name, hash string) Revision {
+		revision := named(name)
+		revision.ConfigMaps = map[string]string{"shop": hash}
+		return revision
+	}
+	same, renewed, edited := withFiles("a", "1"), withFiles("b", "1"), withFiles("c", "2")
+	open := []int32{8080}
+	r := deploy(Record{Stable: &same, Desired: same}, same, 8080, open, nil)
+	r = deploy(r, same, 8081, open, []int32{8081})
+	require.EqualValues(t, 8080, targetOf(r))
+
+	for _, revision := range []Revision{same, same, renewed, renewed} {
+		r = deploy(r, revision, 8081, open, nil)
+		assert.EqualValues(t, 8080, targetOf(r))
+		assert.EqualValues(t, 8080, r.Arranged.Entries[0].TargetPort.IntVal)
+	}
+	assert.EqualValues(t, 8081, targetOf(deploy(r, renewed, 8081, []int32{8081}, nil)), "a proof")
+	assert.EqualValues(t, 8081, targetOf(deploy(r, edited, 8081, open, nil)), "an edit of the files")
+	assert.EqualValues(t, 8082, targetOf(deploy(r, renewed, 8082, open, nil)), "an edit of the entry")
+}
