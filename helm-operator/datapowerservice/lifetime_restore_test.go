@@ -103,7 +103,8 @@ func TestEachClaimOfSeveralPathsIsAssignedInTurn(t *testing.T) {
 	assert.Equal(t, isUnassigned+": the service would start with empty volumes, although PVC one-gw-0 may have its "+
 		"data. If that PVC has the data of /a, run: kubectl label pvc one-gw-0 -n prod datapower.ibm.com/storage="+
 		datapower.StorageMark("gw", "/a")+"; for /b, use the value "+datapower.StorageMark("gw", "/b")+" instead; "+
-		"if the service does not need that PVC, run: kubectl label pvc one-gw-0 -n prod "+
+		"if that PVC belongs to another service, create that service first; "+
+		"if no service needs that PVC, run: kubectl label pvc one-gw-0 -n prod "+
 		"datapower.ibm.com/storage=Unused", w.condition("gw", "Deployed"))
 	w.pasteLabel(0)
 	assert.Contains(t, w.condition("gw", "Deployed"), "PVC two-gw-0 may have its data. If that PVC has the data of /b")

@@ -123,8 +123,8 @@ func (r *Reconciler) waitForUnknown(ctx context.Context, service client.ObjectKe
 	for _, path := range unknown.Paths[1:] { // Whole commands would not fit into the status.
 		choices = append(choices, fmt.Sprintf("for %s, use the value %s instead", path, mark(path)))
 	}
-	choices = append(choices, "if the service does not need that PVC, run: "+
-		LabelCommand(service.Namespace, claim, datapower.StorageUnused))
+	choices = append(choices, "if that PVC belongs to another service, create that service first",
+		"if no service needs that PVC, run: "+LabelCommand(service.Namespace, claim, datapower.StorageUnused))
 	return &kind.BlockedError{Reason: datapower.ReasonClaimUnassigned, Waits: true, Message: fmt.Sprintf(
 		"the service would start with empty volumes, although PVC %s may have its data. %s",
 		claim, strings.Join(choices, "; "))}
