@@ -39,6 +39,11 @@ var (
 	setterValue   = regexp.MustCompile(`^\(\s*` + quoted + `\s*\)`)
 	propertyStart = regexp.MustCompile(`^[\s\x{feff}#-]*(export |set )?([\w.-]|\[\d+\])*$`)
 	propertyValue = regexp.MustCompile(`^[ \t]*[:=][ \t]*(\S+)` + endOfProperty)
+	// phraseValue has blanks, so only a person can tell a passphrase from a message.
+	phraseValue = regexp.MustCompile(`^[ \t]*[:=][ \t]*([^\s"'#]+(?:[ \t]+[^\s#]+)+)`)
+	// flowStart and flowValue surround a name in a YAML map with braces.
+	flowStart = regexp.MustCompile(`\{([^{}]*,)? *$`)
+	flowValue = regexp.MustCompile(`^:[ \t]+([^\s,{}\["']+)[ \t]*[,}]`)
 	// spacedValue follows its name after a blank, which only a .properties file permits.
 	spacedValue = regexp.MustCompile(`^[ \t]+([^\s:=]\S*)` + endOfProperty)
 	wholeString = regexp.MustCompile(`^("[^"]*"|'[^']*')[^\pL\pN]*$`)
@@ -119,7 +124,8 @@ func linesWith(name string, data []byte, isProgram, needsProof bool) []int {
 	if needsProof {
 		offsets = slices.DeleteFunc(offsets, func(at int) bool { return exampleLogin.MatchString(text[at:]) })
 	}
-	if !isProgram && strings.Contains(base, ".csv") {
+	isTable := strings.Contains(base, ".csv") || strings.Contains(base, ".tsv")
+	if !isProgram && isTable {
 		offsets = append(offsets, secretColumns(text)...)
 	}
 	for _, part := range nameParts {
@@ -209,17 +215,24 @@ func (m mention) hasLiteral(isProgram bool) bool {
 	switch {
 	case m.isLiteral(m.parameterValue(line, isProgram)):
 		return true
-	case !isProgram && m.isLiteral(m.dataParameterValue(line)):
-		return true
 	case strings.HasPrefix(m.name, "set") && m.isLiteral(valueOf(setterValue, m.after)):
 		return true
-	case !isProgram && propertyStart.MatchString(line) && m.isLiteral(bareValueOf(propertyValue, m.after)):
+	case !isProgram && m.hasBareLiteral(line):
 		return true
 	case m.inProperties && propertyStart.MatchString(line) && m.hasSpacedLiteral(line):
 		return true
 	}
 	return m.hasLiteralInTag() ||
 		slices.ContainsFunc(afterName, func(form *regexp.Regexp) bool { return m.isLiteral(valueOf(form, m.after)) })
+}
+
+// hasBareLiteral inspects the forms without quotes, which are code in a program.
+func (m mention) hasBareLiteral(line string) bool {
+	if propertyStart.MatchString(line) && (m.isLiteral(bareValueOf(propertyValue, m.after)) || m.hasPhrase(line)) {
+		return true
+	}
+	isInFlowMap := m.isLiteral(valueOf(flowValue, m.after)) && flowStart.MatchString(line)
+	return isInFlowMap || m.isLiteral(m.dataParameterValue(line))
 }
 
 // parameterValue returns the value of a parameter of a URL or of a connection string, or "".
@@ -255,6 +268,11 @@ func bareValueOf(pattern *regexp.Regexp, text string) string {
 		return value
 	}
 	return ""
+}
+
+// hasPhrase inspects a property whose value has blanks and no quotes. A sentence in a comment has that form too.
+func (m mention) hasPhrase(line string) bool {
+	return !strings.Contains(line, "#") && m.isLiteral(valueOf(phraseValue, m.after))
 }
 
 // hasSpacedLiteral inspects a property without "=". Two words of a comment have that form too.
