@@ -105,11 +105,12 @@ func (r rule) mask() (alternatives []string, hasOtherRewrite bool) {
 	return nil, uri != "" || rewrite["uriRegexRewrite"] != nil
 }
 
-// masks reports whether a rule masks a private path.
+// masks reports whether a rule masks a private path, and does not refuse it. A paused route keeps a former mask.
 func (r rule) masks(path string) bool {
 	alternatives, _ := r.mask()
 	isOfPath := func(a string) bool { return strings.TrimSuffix(a, ".*") == privatePath{path: path}.alternative() }
-	return slices.ContainsFunc(alternatives, isOfPath)
+	refuses := func(refusal rule) bool { return refusal.spellingsOf() == path }
+	return slices.ContainsFunc(alternatives, isOfPath) && !slices.ContainsFunc(r.spellings, refuses)
 }
 
 // unmasked returns a rule without its mask and its refusals of spellings.

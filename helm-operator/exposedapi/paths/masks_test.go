@@ -264,6 +264,15 @@ func TestOnlyADeploymentTakesAPathOutOfAMask(t *testing.T) {
 	assert.Empty(t, s.ownRuleOf(root.Key).rewrite())
 }
 
+func TestAPathThatAPausedRootRefusesAgainIsNotCalledMasked(t *testing.T) {
+	s, root := shieldedSite(t, "")
+	s.paused[root.Key] = true
+	s.addRoute(t, anyHost, "uri: {prefix: /sales/report}")
+	s.removeRoute(t)
+	require.Equal(t, "404", s.answer("/Sales"))
+	assert.False(t, placeOf(s, internalAPI("/sales"), s.settings).Shorter.IsMasked)
+}
+
 // The rules are those of 0.8.0 beside a route for /sales/report on api.example.com. Both private APIs are gone.
 func TestAPausedRootLosesTheExceptionsOfItsShields(t *testing.T) {
 	const (

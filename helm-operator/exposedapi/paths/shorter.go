@@ -32,7 +32,7 @@ func (d *Directory) shorterThan(a *api) *Shorter {
 		if n.isShield || !slices.ContainsFunc(n.rule.matches, reaches) {
 			continue
 		}
-		return &Shorter{Owner: n.owner, Path: n.route.Path, IsMasked: n.rule.masks(a.Path)}
+		return &Shorter{Owner: n.owner, Path: n.route.Path, IsMasked: d.virtualServiceOf(n.owner).rule.masks(a.Path)}
 	}
 	return nil
 }
