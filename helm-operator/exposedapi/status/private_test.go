@@ -29,6 +29,11 @@ func TestARootThatCannotMaskAPathSaysWhyItIsClosed(t *testing.T) {
 	}
 }
 
+func TestAPausedRootSaysThatAnotherPortIsNotEnough(t *testing.T) {
+	in := Input{API: shop(), Route: "uid", HeldBack: true, Barrier: &paths.Obstacle{Path: "/sales"}}
+	assert.Regexp(t, "pause .* even if .* another port.* remove the rules for /sales from", routed(in).Message)
+}
+
 func TestAPrivateAPINamesTheShorterRouteToItsService(t *testing.T) {
 	closed, internal := shop(), shop()
 	closed.Policies = []oda.Policy{{Field: "spec.template", ControlsAccess: true}}

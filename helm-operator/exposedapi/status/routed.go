@@ -74,9 +74,9 @@ func closed(in Input) *finding {
 	case isDeployed && why != "":
 		return refusal(oda.ReasonNotEnforced, "%s", why)
 	case in.Barrier != nil:
-		return refusal(oda.ReasonPathConflict, "%s While the API is paused or has an ignore-drift rule, its route "+
-			"keeps the rules for former closed or internal paths. Remove those rules from VirtualService %s/%s too.",
-			WhyUnmasked(*in.Barrier), in.API.Namespace, in.API.Name)
+		return refusal(oda.ReasonPathConflict, "%s During a pause or under an ignore-drift rule, the route protects a "+
+			"path even if its API is deleted or has another port. After such a change, also remove the rules for %s "+
+			"from VirtualService %s/%s.", WhyUnmasked(*in.Barrier), in.Barrier.Path, in.API.Namespace, in.API.Name)
 	case isDeployed && in.Obstacle != nil:
 		return refusal(oda.ReasonPathConflict, "%s", WhyUnmasked(*in.Obstacle))
 	case isDeployed && in.KeptClosedBy != "":
