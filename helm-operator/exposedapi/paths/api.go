@@ -45,17 +45,18 @@ func (a *api) isPrivate() bool { return a.isClosed || a.isInternal }
 
 // actsLike reports whether two states of an API with the same route lead to the same decisions.
 func (a *api) actsLike(other *api) bool {
-	hasSameTarget := a.Implementation == other.Implementation && a.Port == other.Port
 	isAsPrivate := a.isClosed == other.isClosed && a.isInternal == other.isInternal
 	hidesAlike := isAsPrivate && reflect.DeepEqual(a.hidden, other.hidden)
 	isSameAPI := a.Key == other.Key && a.Created.Equal(other.Created)
-	return isSameAPI && hasSameTarget && hidesAlike
+	return isSameAPI && a.target() == other.target() && hidesAlike
 }
+
+func (a *api) target() string { return target(a.Implementation, a.Port) }
 
 // destination returns the Service and port of the API's rule. It is empty for a closed API.
 func (a *api) destination() string {
 	if a.isClosed {
 		return ""
 	}
-	return target(a.Implementation, a.Port)
+	return a.target()
 }

@@ -25,7 +25,8 @@ type Conflict struct {
 // String explains the conflict to users.
 func (c Conflict) String() string {
 	if c.IsFull {
-		return c.explainLimit()
+		return fmt.Sprintf("the route for %s of %s would exceed the limit of %d APIs, or %d KiB of rules, "+
+			"below one path", c.Path, c.Winner, maxLonger, maxLongerBytes>>10)
 	}
 	what := "overlaps with"
 	if c.Equal {
@@ -58,6 +59,8 @@ type claim struct {
 	size       int
 	// isTwin is true if a claim that was granted earlier has the same path and hosts.
 	isTwin bool
+	// load is known after the claim is granted.
+	load load
 }
 
 // resolve returns the conflicts of the claims on one gateway that get no route. It sorts the claims.
@@ -80,7 +83,7 @@ func place(claims []claim, lost map[oda.Key]Conflict) {
 	slices.SortFunc(claims, inOrder)
 	var placed granted
 	for _, c := range claims {
-		conflict, loses := conflictOf(placed.claims, c)
+		conflict, loses := conflictOf(placed, c)
 		if !loses {
 			conflict, loses = placed.overflow(c)
 		}
@@ -88,7 +91,7 @@ func place(claims []claim, lost map[oda.Key]Conflict) {
 			lost[c.Key] = conflict
 			continue
 		}
-		placed.add(c)
+		placed = placed.with(c)
 	}
 }
 

@@ -6,11 +6,9 @@
 package paths
 
 import (
-	"cmp"
 	"maps"
 	"reflect"
 	"slices"
-	"strings"
 	"sync"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -114,7 +112,7 @@ func (d *Directory) Forget(key oda.Key) {
 func (d *Directory) SetVirtualService(vs *unstructured.Unstructured) {
 	name := client.ObjectKeyFromObject(vs)
 	if !lacksController(vs) {
-		d.serve(name, readVirtualService(vs))
+		d.serve(name, readAs(controllerOf(vs), vs))
 		return
 	}
 	d.update(func() []string {
@@ -224,7 +222,7 @@ func (d *Directory) decide(concerns func(gateway string) bool) []oda.Key {
 			created = now.claims[0].created
 		}
 		claims[a.route.Gateway] = append(claims[a.route.Gateway], claim{
-			Key: key, Route: a.route, created: created, routed: a.routed, target: target(a.Implementation, a.Port),
+			Key: key, Route: a.route, created: created, routed: a.routed, target: a.target(),
 			isClosed: a.isClosed, isDeployed: now.holds(a.route), size: now.size,
 		})
 		all = append(all, a)
@@ -274,9 +272,6 @@ func (d *Directory) virtualServiceOf(key oda.Key) virtualService {
 
 // assign stores the place of each API, and returns the APIs whose place changed.
 func (d *Directory) assign(all []*api, lost map[oda.Key]Conflict) []oda.Key {
-	slices.SortFunc(all, func(a, b *api) int {
-		return cmp.Or(strings.Compare(a.route.Gateway, b.route.Gateway), strings.Compare(a.route.Path, b.route.Path), strings.Compare(a.String(), b.String()))
-	})
 	before := make([]Place, len(all))
 	for i, a := range all {
 		before[i] = a.place

@@ -2,10 +2,7 @@
 
 package paths
 
-import (
-	"fmt"
-	"slices"
-)
+import "slices"
 
 // A VirtualService needs a copy of each rule below its path, so a claim that would overfill a VirtualService gets no
 // route. The limits bound the memory for many paths with a common prefix. The rules of closed APIs do not count.
@@ -21,61 +18,56 @@ func (l load) with(c claim) load { return load{l.rules + 1, l.bytes + c.size} }
 
 func (l load) exceedsLimit() bool { return l.rules > maxLonger || l.bytes > maxLongerBytes }
 
-// granted are the claims that have their paths, each with the load of its VirtualService.
-type granted struct {
-	claims []claim
-	loads  []load
-}
+// granted are the claims that have their paths.
+type granted []claim
 
-// add grants a claim.
-func (g *granted) add(c claim) {
-	for _, i := range g.holders(c) {
-		g.loads[i] = g.loads[i].with(c)
+// with grants one more claim.
+func (g granted) with(c claim) granted {
+	for _, outer := range g.holders(c) {
+		outer.load = outer.load.with(c)
 	}
 	c.isTwin = g.hasTwin(c)
-	g.loads = append(g.loads, g.loadOf(c))
-	g.claims = append(g.claims, c)
+	c.load = g.loadOf(c)
+	return append(g, c)
 }
 
 // overflow returns the conflict of a claim whose route would overfill its own or another VirtualService. A claim that
 // is served already has none.
-func (g *granted) overflow(c claim) (Conflict, bool) {
+func (g granted) overflow(c claim) (Conflict, bool) {
 	if c.routed || c.isDeployed {
 		return Conflict{}, false
 	}
 	full := func(outer claim) Conflict {
 		return Conflict{Winner: outer.Key, Gateway: outer.Gateway, Path: outer.Path, IsFull: true}
 	}
-	for _, i := range g.holders(c) {
-		if g.loads[i].with(c).exceedsLimit() && !g.movesBelow(g.claims[i], c) {
-			return full(g.claims[i]), true
+	for _, outer := range g.holders(c) {
+		if outer.load.with(c).exceedsLimit() && !g.movesBelow(*outer, c) {
+			return full(*outer), true
 		}
 	}
 	return full(c), g.loadOf(c).exceedsLimit()
 }
 
 // movesBelow reports whether a claim only replaces a copy that the outer claim has for the same API.
-func (g *granted) movesBelow(outer, c claim) bool {
-	return slices.ContainsFunc(g.claims, func(former claim) bool {
-		return former.Key == c.Key && outer.mustCopy(former)
-	})
+func (g granted) movesBelow(outer, c claim) bool {
+	return slices.ContainsFunc(g, func(former claim) bool { return former.Key == c.Key && outer.mustCopy(former) })
 }
 
-// holders returns the indexes of the claims that need one more copy for a new claim.
-func (g *granted) holders(c claim) (indexes []int) {
+// holders returns the claims that need one more copy for a new claim.
+func (g granted) holders(c claim) (holders []*claim) {
 	if g.hasTwin(c) {
 		return nil
 	}
-	for i, outer := range g.claims {
+	for i, outer := range g {
 		if outer.mustCopy(c) {
-			indexes = append(indexes, i)
+			holders = append(holders, &g[i])
 		}
 	}
-	return indexes
+	return holders
 }
 
-func (g *granted) loadOf(outer claim) (l load) {
-	for _, inner := range g.claims {
+func (g granted) loadOf(outer claim) (l load) {
+	for _, inner := range g {
 		if !inner.isTwin && outer.mustCopy(inner) {
 			l = l.with(inner)
 		}
@@ -84,8 +76,8 @@ func (g *granted) loadOf(outer claim) (l load) {
 }
 
 // hasTwin reports whether a granted claim has the path and the hosts of a claim. One copy serves both.
-func (g *granted) hasTwin(c claim) bool {
-	return slices.ContainsFunc(g.claims, func(other claim) bool {
+func (g granted) hasTwin(c claim) bool {
+	return slices.ContainsFunc(g, func(other claim) bool {
 		return other.Path == c.Path && other.Namespace == c.Namespace && slices.Equal(other.Hosts, c.Hosts)
 	})
 }
@@ -101,9 +93,4 @@ func (c claim) mustCopy(inner claim) bool {
 	}
 	_, isHidden := hides(c.Route, inner.Route)
 	return isHidden
-}
-
-func (c Conflict) explainLimit() string {
-	return fmt.Sprintf("the route for %s of %s would exceed the limit of %d APIs, or %d KiB of rules, below one path",
-		c.Path, c.Winner, maxLonger, maxLongerBytes>>10)
 }

@@ -2,6 +2,7 @@ package paths
 
 import (
 	"cmp"
+	"maps"
 	"net/http"
 	"regexp"
 	"slices"
@@ -23,6 +24,10 @@ type nested struct {
 	canonical string
 	// created is the age of the VirtualService that has the rule.
 	created int64
+	// host limits a copy of the rule to one host. It is empty if the rule applies to all hosts of the shorter path.
+	host string
+	// isConditional is true for a copy that leaves some requests for its path to later rules, such as those of a host.
+	isConditional bool
 }
 
 // scope is the part of a gateway whose paths APIs may divide among themselves. A target limits the scope to the
@@ -64,7 +69,7 @@ func (a *api) rules(deployed virtualService) []nested {
 	}
 	shield := func(status int64) []nested {
 		n := refusal(a.hidden, status)
-		n.target = target(a.Implementation, a.Port)
+		n.target = a.target()
 		n.isShield = true
 		n.canonical = canonical(a.hidden.Path)
 		return []nested{n}
@@ -94,18 +99,6 @@ func (a *api) rules(deployed virtualService) []nested {
 	}}
 }
 
-// copied is the rule of a longer path, for the VirtualService of a shorter path.
-type copied struct {
-	nested
-	// host limits the copy to one host. It is empty if the rule applies to all hosts of the shorter path.
-	host string
-	// isConditional is true for a deployed copy whose match has a condition, such as a host.
-	isConditional bool
-}
-
-// takesAll reports whether the copy leaves no request for its path to a later rule.
-func (c copied) takesAll() bool { return c.host == "" && !c.isConditional }
-
 // placeOf returns the place of an API that gets its path. The caller holds the lock.
 func (d *Directory) placeOf(a *api) Place {
 	outer := outerRoute{a.route, a.Key, a.destination()}
@@ -126,20 +119,21 @@ func (d *Directory) longer(outer outerRoute) (rules []rule) {
 	if outer.Gateway == "" {
 		return nil
 	}
-	var copies, shields []copied
+	var copies, shields []nested
 	for _, n := range below(outer.Path, d.nestedIn(outer.scope(""))) {
 		if n.isShield {
-			shields = append(shields, copied{nested: n})
+			shields = append(shields, n)
 		} else if host, isHidden := hides(outer.Route, n.route); isHidden {
-			copies = append(copies, copied{nested: n, host: host})
+			n.host, n.isConditional = host, host != ""
+			copies = append(copies, n)
 		}
 	}
 	slices.SortFunc(copies, inRuleOrder)
-	shields = slices.DeleteFunc(shields, func(c copied) bool { return !exposes(outer, copies, c.nested) })
+	shields = slices.DeleteFunc(shields, func(n nested) bool { return !exposes(outer, copies, n) })
 	copies = append(copies, shields...)
 	slices.SortStableFunc(copies, inRuleOrder)
 	// Of two APIs that share a path, only the older rule is copied, because Istio never reaches the other rule.
-	copies = slices.CompactFunc(copies, func(x, y copied) bool {
+	copies = slices.CompactFunc(copies, func(x, y nested) bool {
 		return x.route.Path == y.route.Path && x.host == y.host
 	})
 	for _, c := range copies {
@@ -149,7 +143,7 @@ func (d *Directory) longer(outer outerRoute) (rules []rule) {
 }
 
 // inRuleOrder puts a longer path before its prefixes, and one host before all hosts.
-func inRuleOrder(x, y copied) int {
+func inRuleOrder(x, y nested) int {
 	return cmp.Or(cmp.Compare(y.route.Path, x.route.Path), cmp.Compare(y.host, x.host),
 		cmp.Compare(x.created, y.created), cmp.Compare(x.owner.Name, y.owner.Name))
 }
@@ -188,14 +182,16 @@ func covers(pattern, host string) bool {
 }
 
 // limitedRule returns the rule of a copy. A copy for one host must not publish the API on the other hosts.
-func (c copied) limitedRule() rule {
-	if c.host == "" {
-		return c.rule
+func (n nested) limitedRule() rule {
+	if n.host == "" {
+		return n.rule
 	}
-	return c.rule.with("match", c.rule.matchesWith(map[string]any{"authority": authorityMatch(c.host)}))
-}
-
-// authorityMatch returns a match for the authority of the requests for a host, which may be a wildcard.
-func authorityMatch(host string) map[string]any {
-	return map[string]any{"regex": "(?i)" + strings.Replace(regexp.QuoteMeta(host), `\*`, ".*", 1) + "(:[0-9]+)?"}
+	regex := "(?i)" + strings.Replace(regexp.QuoteMeta(n.host), `\*`, ".*", 1) + "(:[0-9]+)?"
+	var matches []any
+	for _, m := range n.rule.matches {
+		fields := map[string]any{"authority": map[string]any{"regex": regex}}
+		maps.Copy(fields, m.fields) // A match keeps its own authority.
+		matches = append(matches, fields)
+	}
+	return n.rule.with("match", matches)
 }

@@ -35,7 +35,7 @@ func (d *Directory) withMasks(rules []rule, root outerRoute) ([]rule, *Obstacle)
 	rules = slices.DeleteFunc(rules, rule.isBarrier)
 	shared := d.sharedPaths(rules, root)
 	isReplaced := func(r rule) bool {
-		refuses := func(p privatePath) bool { return r.spellingsOf() == p.path || (r.path() == p.path && r.isShield()) }
+		refuses := func(p privatePath) bool { return r.spellingsOf == p.path || (r.path() == p.path && r.isShield()) }
 		return slices.ContainsFunc(shared, refuses)
 	}
 	masked := slices.DeleteFunc(slices.Clone(rules), isReplaced)
@@ -109,7 +109,7 @@ func (r rule) mask() (alternatives []string, hasOtherRewrite bool) {
 func (r rule) masks(path string) bool {
 	alternatives, _ := r.mask()
 	isOfPath := func(a string) bool { return strings.TrimSuffix(a, ".*") == privatePath{path: path}.alternative() }
-	refuses := func(refusal rule) bool { return refusal.spellingsOf() == path }
+	refuses := func(refusal rule) bool { return refusal.spellingsOf == path }
 	return slices.ContainsFunc(alternatives, isOfPath) && !slices.ContainsFunc(r.spellings, refuses)
 }
 

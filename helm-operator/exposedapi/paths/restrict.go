@@ -34,13 +34,10 @@ func (d *Directory) withShields(rules []rule, deployed outerRoute, wanted []rule
 	copies := readCopies(rules, deployed.Route)
 	present := readCopies(wanted, deployed.Route)
 	for _, n := range below(deployed.Path, d.nestedIn(deployed.scope(""))) {
-		if !n.isShield || !exposes(deployed, copies, n) {
-			continue
+		publishes := func(c nested) bool {
+			return c.route.Path == n.route.Path && c.target == n.target && !c.isConditional
 		}
-		isPublished := slices.ContainsFunc(present, func(c copied) bool {
-			return c.route.Path == n.route.Path && c.target == n.target && c.takesAll()
-		})
-		if !isPublished {
+		if n.isShield && exposes(deployed, copies, n) && !slices.ContainsFunc(present, publishes) {
 			rules = withRefusal(rules, n.rule, wanted)
 			copies = readCopies(rules, deployed.Route)
 		}
@@ -70,7 +67,7 @@ func (d *Directory) leadsToPrivateAPI(namespace string, r rule) bool {
 		if r.isRefusal || !a.isPrivate() || a.Namespace != namespace {
 			continue
 		}
-		isBelow := takes(a.hidden.Matches, r.path()) && r.target == target(a.Implementation, a.Port)
+		isBelow := takes(a.hidden.Matches, r.path()) && r.target == a.target()
 		if a.Path == r.path() || isBelow {
 			return true
 		}

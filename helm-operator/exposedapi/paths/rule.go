@@ -27,6 +27,8 @@ type rule struct {
 	status    int64
 	// spellings are the refusals that directly precede the rule and belong to it. See spellings.go.
 	spellings []rule
+	// spellingsOf is the private path whose spellings the rule refuses. It is empty for any other rule.
+	spellingsOf string
 }
 
 // match is one alternative of a rule.
@@ -35,17 +37,14 @@ type match struct {
 	uri, authority textMatch
 	// hasEmptyPrefix is true for the prefix "", which matches all paths as a missing uri does.
 	hasEmptyPrefix bool
-
-	ignoreCase bool
-	port       int64
+	ignoreCase     bool
+	port           int64
 	// gateways limit the match to some gateways of the VirtualService.
 	gateways []string
 	// conditional is true if the match also depends on headers, the method, the query, the proxy or a delegate.
 	conditional bool
 	// isNarrowed is true if the match has any condition beside its path and its gateways.
 	isNarrowed bool
-	// spellingsOf is the private path whose spellings the match's rule refuses. It is empty for any other rule.
-	spellingsOf string
 }
 
 // textMatch is Istio's StringMatch. The zero value matches every text.
@@ -62,7 +61,7 @@ func readRules(items []any) []rule {
 	for _, item := range items {
 		fields, _ := item.(map[string]any)
 		r := readRule(fields)
-		if r.spellingsOf() != "" {
+		if r.spellingsOf != "" {
 			spellings = append(spellings, r)
 			continue
 		}
@@ -100,9 +99,7 @@ func readRule(fields map[string]any) rule {
 	private, isNamed := strings.CutPrefix(name, spellingsName)
 	isOther := func(m match) bool { return !m.refusesSpellingsOf(private) }
 	if isNamed && r.isRefusal && !slices.ContainsFunc(r.matches, isOther) {
-		for i := range r.matches {
-			r.matches[i].spellingsOf = private
-		}
+		r.spellingsOf = private
 	}
 	destinations, _ := fields["route"].([]any)
 	for i, item := range destinations {
@@ -157,8 +154,6 @@ func (m match) takesAll() bool { return !m.isNarrowed && m.literal().Path != "" 
 // path returns the path in the first match of a rule, or "" if that match names none.
 func (r rule) path() string { return r.matches[0].uri.exact + r.matches[0].uri.prefix }
 
-func (r rule) spellingsOf() string { return r.matches[0].spellingsOf }
-
 // equals ignores the refusals of spellings.
 func (r rule) equals(other rule) bool { return reflect.DeepEqual(r.fields, other.fields) }
 
@@ -169,16 +164,6 @@ func (r rule) with(name string, value any) rule {
 	fields := maps.Clone(r.fields)
 	fields[name] = value
 	return readRule(fields)
-}
-
-// matchesWith returns the matches of a rule as JSON, each with further conditions. A match keeps its own conditions.
-func (r rule) matchesWith(conditions map[string]any) (items []any) {
-	for _, m := range r.matches {
-		fields := maps.Clone(conditions)
-		maps.Copy(fields, m.fields)
-		items = append(items, fields)
-	}
-	return items
 }
 
 // rewrite returns a copy of the rule's field of that name. The result is never nil.

@@ -39,6 +39,8 @@ type matcher struct {
 	// isOfAPI is true in the VirtualService of an API. APIs may divide a path among themselves.
 	isOfAPI bool
 	action  action
+	// spellingsOf is [rule.spellingsOf].
+	spellingsOf string
 }
 
 // matchersOf returns the matches of the rules of a VirtualService, in order.
@@ -51,7 +53,7 @@ func matchersOf(rules []rule, namespace string) (out []matcher) {
 			for i, gateway := range m.gateways {
 				m.gateways[i] = oda.QualifiedGateway(gateway, namespace)
 			}
-			out = append(out, matcher{match: m, action: does})
+			out = append(out, matcher{match: m, action: does, spellingsOf: r.spellingsOf})
 		}
 	}
 	return out

@@ -52,7 +52,7 @@ func privatePathsOf(rules []rule) (paths []privatePath) {
 	isOpenEnded := map[string]bool{}
 	for _, r := range slices.Backward(rules) { // A shield precedes the refusal of its spellings, and knows more.
 		for _, refusal := range r.spellings {
-			isOpenEnded[refusal.spellingsOf()] = false
+			isOpenEnded[refusal.spellingsOf] = false
 		}
 		if r.isShield() {
 			isOpenEnded[r.path()] = r.matches[0].uri.prefix != "" && !strings.HasSuffix(r.path(), "/")
@@ -97,7 +97,7 @@ func (d *Directory) refusesToo(other oda.Key, n namedPath, private string, root 
 		return false
 	case a != nil && a.isClosed:
 		isItself := d.virtualServiceOf(other).route().Path == private
-		return target(a.Implementation, a.Port) == root.target && (isItself || isAbove)
+		return a.target() == root.target && (isItself || isAbove)
 	}
 	return n.target == root.target && isAbove
 }

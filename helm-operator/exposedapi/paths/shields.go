@@ -17,7 +17,7 @@ import (
 
 // exposes reports whether a VirtualService would send the requests for a shield's path to the shield's target.
 // copies are in the order of the rules.
-func exposes(outer outerRoute, copies []copied, shield nested) bool {
+func exposes(outer outerRoute, copies []nested, shield nested) bool {
 	path := shield.route.Path
 	for _, c := range copies {
 		if !takes(c.route.Matches, path) {
@@ -26,7 +26,7 @@ func exposes(outer outerRoute, copies []copied, shield nested) bool {
 		if c.target == shield.target && c.route.Path != path {
 			return true
 		}
-		if c.takesAll() {
+		if !c.isConditional {
 			return false
 		}
 	}
@@ -67,20 +67,17 @@ func migrateShields(rules []rule) {
 }
 
 // readCopies returns the deployed rules that precede the rule of a route.
-func readCopies(rules []rule, of oda.Route) []copied {
-	var copies []copied
+func readCopies(rules []rule, of oda.Route) (copies []nested) {
 	for _, r := range rules {
 		if !r.isCopyIn(of) {
 			continue
 		}
-		c := copied{route: oda.Route{Path: r.path()}, target: r.target}
+		c := nested{route: oda.Route{Path: r.path()}, target: r.target}
 		for _, m := range r.matches {
 			if m.uri.exact+m.uri.prefix != "" {
 				c.route.Matches = append(c.route.Matches, m.literal())
 			}
-			if !m.takesAll() {
-				c.isConditional = true
-			}
+			c.isConditional = c.isConditional || !m.takesAll()
 		}
 		copies = append(copies, c)
 	}

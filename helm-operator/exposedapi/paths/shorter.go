@@ -28,7 +28,7 @@ func (d *Directory) shorterThan(a *api) *Shorter {
 		isAbove := !shorter.Exact && strings.HasPrefix(private, canonical(shorter.Path))
 		return isAbove && shorter.Path != ""
 	}
-	for _, n := range d.nestedIn(scope{a.hidden.Gateway, a.Namespace, target(a.Implementation, a.Port)}) {
+	for _, n := range d.nestedIn(scope{a.hidden.Gateway, a.Namespace, a.target()}) {
 		if n.isShield || !slices.ContainsFunc(n.rule.matches, reaches) {
 			continue
 		}

@@ -108,8 +108,8 @@ func (d *Directory) withSpellings(rules []rule, outer outerRoute, missing []rule
 		statuses := d.privatePathsBelow(r, outer)
 		deployed := map[string]bool{}
 		for _, refusal := range r.spellings {
-			statuses[refusal.spellingsOf()] = refusal.status
-			deployed[refusal.spellingsOf()] = true
+			statuses[refusal.spellingsOf] = refusal.status
+			deployed[refusal.spellingsOf] = true
 		}
 		rules[i].spellings = nil
 		for _, path := range slices.Sorted(maps.Keys(statuses)) {

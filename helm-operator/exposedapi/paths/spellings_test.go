@@ -150,7 +150,7 @@ func TestTheCheapTestMissesNoSpelling(t *testing.T) {
 
 func TestTheNameOfARuleHidesNoClaim(t *testing.T) {
 	route := func(uri string) virtualService {
-		return readVirtualService(newVirtualService(t, "{hosts: ['*'], gateways: [canvas/g], http: ["+
+		return readAs(oda.Key{}, newVirtualService(t, "{hosts: ['*'], gateways: [canvas/g], http: ["+
 			"{name: 'spellings-of:/zzz', match: [{uri: "+uri+"}], directResponse: {status: 200}}, "+
 			"{match: [{uri: {prefix: /other}}]}]}"))
 	}

@@ -3,6 +3,7 @@ package paths
 import (
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -36,82 +37,55 @@ type virtualService struct {
 	named []namedPath
 }
 
-// readVirtualService reads a VirtualService whose owner, if it has one, is its controller.
-func readVirtualService(vs *unstructured.Unstructured) virtualService {
-	return readAs(controllerOf(vs), vs)
-}
-
 // readAs reads the paths of a VirtualService of an owner, which may be zero. In that of an API the last rule is its
 // own; the others belong to APIs with longer paths.
 func readAs(owner oda.Key, vs *unstructured.Unstructured) virtualService {
-	all := rulesOf(vs)
-	out := virtualService{owner: owner, binding: bindingOf(vs, all), created: vs.GetCreationTimestamp().Unix()}
-	out.exportTo, _, _ = unstructured.NestedStringSlice(vs.Object, "spec", "exportTo")
-	key := oda.Key{Kind: KindVirtualService, Namespace: vs.GetNamespace(), Name: vs.GetName()}
-	hosts, _, _ := unstructured.NestedStringSlice(vs.Object, "spec", "hosts")
-	gateways, _, _ := unstructured.NestedStringSlice(vs.Object, "spec", "gateways")
-	rules := all
-	if out.owner != (oda.Key{}) {
-		key, rules = out.owner, rules[max(0, len(rules)-1):]
+	rules := rulesOf(vs)
+	s := virtualService{owner: owner, binding: bindingOf(vs, rules), created: vs.GetCreationTimestamp().Unix()}
+	s.exportTo, _, _ = unstructured.NestedStringSlice(vs.Object, "spec", "exportTo")
+	if owner == (oda.Key{}) {
+		key := oda.Key{Kind: KindVirtualService, Namespace: vs.GetNamespace(), Name: vs.GetName()}
+		for _, r := range rules {
+			s.addClaims(claim{Key: key, foreign: true}, r)
+		}
+	} else if len(rules) > 0 {
+		s.rules, s.rule = rules, rules[len(rules)-1]
+		s.addClaims(claim{Key: owner, isClosed: s.rule.isRefusal}, s.rule)
+		data, _ := json.Marshal(s.rule.fields) // JSON from the API server can always be encoded.
+		s.size = len(data)
+		s.action = actionOf(s.rule, vs.GetNamespace())
+		for i := range s.binding.matchers {
+			s.binding.matchers[i].isOfAPI = true
+		}
 	}
 	for _, r := range rules {
-		for _, gateway := range gateways {
-			if gateway == meshGateway {
-				continue
-			}
-			c := claim{
-				Key: key, created: out.created, routed: true, existing: true, foreign: owner == oda.Key{},
-				Gateway: oda.QualifiedGateway(gateway, vs.GetNamespace()), Hosts: hosts,
-				target: r.target, isClosed: r.isRefusal && owner != oda.Key{},
-			}
-			out.claims = append(out.claims, claimsOfRule(c, r, gateway)...)
+		if owner == (oda.Key{}) || !r.isCopyIn(s.route()) {
+			s.named = append(s.named, r.namedPaths()...)
 		}
 	}
-	for _, r := range all {
-		if owner == (oda.Key{}) || !r.isCopyIn(out.route()) {
-			out.named = append(out.named, r.namedPaths()...)
-		}
-	}
-	if owner == (oda.Key{}) || len(rules) == 0 {
-		return out
-	}
-	out.rule = rules[0]
-	return out.ofAPI(all, vs.GetNamespace())
-}
-
-// claimsOfRule completes a claim with the paths that a rule takes at a gateway.
-func claimsOfRule(c claim, r rule, gateway string) (claims []claim) {
-	for _, m := range r.matches {
-		isForGateway := len(m.gateways) == 0 || slices.Contains(m.gateways, gateway)
-		if !isForGateway || !m.takesAll() {
-			continue
-		}
-		if c.foreign || c.Path == "" { // An API has one path, whatever its matches.
-			c.Path = m.literal().Path
-			c.Matches = nil
-		}
-		c.Matches = append(c.Matches, m.literal())
-		if c.foreign {
-			claims = append(claims, c)
-		}
-	}
-	if !c.foreign && c.Path != "" {
-		claims = append(claims, c)
-	}
-	return claims
-}
-
-// ofAPI adds what only the VirtualService of an API has.
-func (s virtualService) ofAPI(rules []rule, namespace string) virtualService {
-	if data, err := json.Marshal(s.rule.fields); err == nil { // JSON from the API server always is
-		s.size = len(data)
-		s.action = actionOf(s.rule, namespace)
-	}
-	for i := range s.binding.matchers {
-		s.binding.matchers[i].isOfAPI = true
-	}
-	s.rules = rules
 	return s
+}
+
+// addClaims completes a claim with the paths that a rule takes at each gateway.
+func (s *virtualService) addClaims(c claim, r rule) {
+	c.created, c.target, c.existing = s.created, r.target, true
+	matchesPerClaim := 1
+	if !c.foreign {
+		matchesPerClaim = len(r.matches) // An API has one path, whatever its matches.
+	}
+	for _, gateway := range s.binding.gateways {
+		isGateway := func(name string) bool { return oda.QualifiedGateway(name, c.Namespace) == gateway }
+		var taken []oda.Match
+		for _, m := range r.matches {
+			if m.takesAll() && (len(m.gateways) == 0 || slices.ContainsFunc(m.gateways, isGateway)) {
+				taken = append(taken, m.literal())
+			}
+		}
+		for matches := range slices.Chunk(taken, matchesPerClaim) {
+			c.Route = oda.Route{Gateway: gateway, Hosts: s.binding.hosts, Path: matches[0].Path, Matches: matches}
+			s.claims = append(s.claims, c)
+		}
+	}
 }
 
 // route returns the route that the VirtualService of an API serves. It is zero if the last rule takes no path.
@@ -122,19 +96,13 @@ func (s virtualService) route() oda.Route {
 	return s.claims[0].Route
 }
 
-// serves reports whether a VirtualService has the route of its API.
-func (s virtualService) serves(r oda.Route) bool {
-	return slices.ContainsFunc(s.claims, func(c claim) bool {
-		return c.Gateway == r.Gateway && slices.Equal(c.Hosts, r.Hosts) && slices.Equal(c.Matches, r.Matches)
-	})
-}
-
 // isCurrent reports whether a VirtualService has the route and the destination of its API.
 func (s virtualService) isCurrent(a *api) bool {
+	hasRoute := slices.ContainsFunc(s.claims, func(c claim) bool { return reflect.DeepEqual(c.Route, a.route) })
 	if a.place.Obstacle != nil {
-		return s.serves(a.route) && s.rule.isRefusal
+		return hasRoute && s.rule.isRefusal
 	}
-	return s.serves(a.route) && s.rule.target == a.destination()
+	return hasRoute && s.rule.target == a.destination()
 }
 
 // holds reports whether a VirtualService has the path of a route. After a change of the settings its host, gateway or

@@ -31,6 +31,10 @@ func TestAVirtualServiceClaimsThePathsThatItTakes(t *testing.T) {
 			"{hosts: [h], gateways: [g, c/g], http: [{match: [{uri: {prefix: /a}}, {uri: {exact: /b}}]}, {match: [{uri: {prefix: /c}, name: n, ignoreUriCase: true}]}]}",
 			[]oda.Route{route("ns/g", false, "/a"), route("c/g", false, "/a"), route("ns/g", true, "/b"), route("c/g", true, "/b"), route("ns/g", false, "/c"), route("c/g", false, "/c")},
 		},
+		"a match that spells its gateway in another way": {
+			"{hosts: [h], gateways: [ns/g], http: [{match: [{uri: {prefix: /p}, gateways: [g]}]}]}",
+			[]oda.Route{route("ns/g", false, "/p")},
+		},
 		"the rest of all paths by a rule without a match": {"{hosts: [h], gateways: [g], http: [{route: []}]}", []oda.Route{route("ns/g", false, "/")}},
 		"and by a match without a path":                   {"{hosts: [h], gateways: [g], http: [{match: [{name: n}]}]}", []oda.Route{route("ns/g", false, "/")}},
 		"a match for some of its gateways":                {"{hosts: [h], gateways: [a, b], http: [{match: [{uri: {prefix: /p}, gateways: [b]}]}]}", []oda.Route{route("ns/b", false, "/p")}},
@@ -43,7 +47,7 @@ func TestAVirtualServiceClaimsThePathsThatItTakes(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var routes []oda.Route
-			for _, claim := range readVirtualService(newVirtualService(t, c.spec)).claims {
+			for _, claim := range readAs(oda.Key{}, newVirtualService(t, c.spec)).claims {
 				routes = append(routes, claim.Route)
 				assert.True(t, claim.foreign)
 				assert.Equal(t, oda.Key{Kind: "VirtualService", Namespace: "ns", Name: "vs"}, claim.Key)
@@ -58,7 +62,7 @@ func TestTheVirtualServiceOfAnAPISpeaksForItsOwner(t *testing.T) {
 	yes := true
 	for apiVersion, owner := range map[string]oda.Key{"oda.tmforum.org/v1": {Kind: "ExposedAPI", Namespace: "ns", Name: "x"}, "example.com/v1": {}} {
 		vs.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: apiVersion, Kind: "ExposedAPI", Name: "x", UID: "u", Controller: &yes}})
-		read := readVirtualService(vs)
+		read := readAs(controllerOf(vs), vs)
 		assert.Equal(t, owner, read.owner)
 		assert.Equal(t, owner == oda.Key{}, read.claims[0].foreign)
 	}
