@@ -124,7 +124,8 @@ func (d *Directory) longer(outer outerRoute) (rules []rule) {
 		if n.isShield {
 			shields = append(shields, n)
 		} else if host, isHidden := hides(outer.Route, n.route); isHidden {
-			n.host, n.isConditional = host, host != ""
+			n.host = host
+			n.isConditional = host != ""
 			copies = append(copies, n)
 		}
 	}

@@ -49,7 +49,8 @@ func readAs(owner oda.Key, vs *unstructured.Unstructured) virtualService {
 			s.addClaims(claim{Key: key, foreign: true}, r)
 		}
 	} else if len(rules) > 0 {
-		s.rules, s.rule = rules, rules[len(rules)-1]
+		s.rules = rules
+		s.rule = rules[len(rules)-1]
 		s.addClaims(claim{Key: owner, isClosed: s.rule.isRefusal}, s.rule)
 		data, _ := json.Marshal(s.rule.fields) // JSON from the API server can always be encoded.
 		s.size = len(data)
@@ -68,7 +69,9 @@ func readAs(owner oda.Key, vs *unstructured.Unstructured) virtualService {
 
 // addClaims completes a claim with the paths that a rule takes at each gateway.
 func (s *virtualService) addClaims(c claim, r rule) {
-	c.created, c.target, c.existing = s.created, r.target, true
+	c.created = s.created
+	c.target = r.target
+	c.existing = true
 	matchesPerClaim := 1
 	if !c.foreign {
 		matchesPerClaim = len(r.matches) // An API has one path, whatever its matches.
