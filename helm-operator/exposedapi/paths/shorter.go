@@ -28,11 +28,11 @@ func (d *Directory) shorterThan(a *api) *Shorter {
 		isAbove := !shorter.Exact && strings.HasPrefix(private, canonical(shorter.Path))
 		return isAbove && shorter.Path != ""
 	}
-	for _, n := range d.nestedIn(scope{a.hidden.Gateway, a.Namespace, target(a.Implementation, a.Port)}) {
+	for _, n := range d.nestedIn(scope{a.hidden.Gateway, a.Namespace, a.target()}) {
 		if n.isShield || !slices.ContainsFunc(n.rule.matches, reaches) {
 			continue
 		}
-		return &Shorter{Owner: n.owner, Path: n.route.Path, IsMasked: n.rule.masks(a.Path)}
+		return &Shorter{Owner: n.owner, Path: n.route.Path, IsMasked: d.virtualServiceOf(n.owner).rule.masks(a.Path)}
 	}
 	return nil
 }
