@@ -143,10 +143,11 @@ func (d *Directory) longer(outer outerRoute) (rules []rule) {
 	return rules
 }
 
-// inRuleOrder puts a longer path before its prefixes, and one host before all hosts.
+// inRuleOrder puts a longer path before its prefixes, one host before all hosts, and 503 before 404.
 func inRuleOrder(x, y nested) int {
 	return cmp.Or(cmp.Compare(y.route.Path, x.route.Path), cmp.Compare(y.host, x.host),
-		cmp.Compare(x.created, y.created), cmp.Compare(x.owner.Name, y.owner.Name))
+		cmp.Compare(y.rule.status, x.rule.status), cmp.Compare(x.created, y.created),
+		cmp.Compare(x.owner.Name, y.owner.Name))
 }
 
 // below returns the rules whose paths begin with a path and are longer. The rules are sorted by path.

@@ -12,7 +12,7 @@ import (
 // also keeps the refusals of "/" from hiding other routes, and makes no other change. The caller holds the lock.
 func (d *Directory) restrict(rules []rule, deployed outerRoute) ([]rule, *Obstacle) {
 	if deployed.Path == "/" {
-		migrateShields(rules)
+		migrateShields(rules, d.shieldedPaths(rules, deployed))
 	}
 	wanted := d.longer(deployed)
 	rules = slices.DeleteFunc(rules, func(r rule) bool {

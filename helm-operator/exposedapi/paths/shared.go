@@ -48,13 +48,13 @@ func (n namedPath) mayGet(p *privatePath) bool {
 }
 
 // privatePathsOf returns the paths that the rules of the route for "/" refuse, sorted.
-func privatePathsOf(rules []rule) (paths []privatePath) {
+func privatePathsOf(rules []rule, shielded map[string]bool) (paths []privatePath) {
 	isOpenEnded := map[string]bool{}
 	for _, r := range slices.Backward(rules) { // A shield precedes the refusal of its spellings, and knows more.
 		for _, refusal := range r.spellings {
 			isOpenEnded[refusal.spellingsOf] = false
 		}
-		if r.isShield() {
+		if r.isShield() && shielded[r.path()] {
 			isOpenEnded[r.path()] = r.matches[0].uri.prefix != "" && !strings.HasSuffix(r.path(), "/")
 		}
 	}
@@ -68,7 +68,7 @@ func privatePathsOf(rules []rule) (paths []privatePath) {
 
 // sharedPaths returns those private paths of the route for "/" that have a rival. The caller holds the lock.
 func (d *Directory) sharedPaths(rules []rule, root outerRoute) []privatePath {
-	paths := privatePathsOf(rules)
+	paths := privatePathsOf(rules, d.shieldedPaths(rules, root))
 	for name, s := range d.routes {
 		if name == nameOf(root.owner) || !s.binding.IsFor(root.Gateway) {
 			continue

@@ -48,9 +48,26 @@ func (r rule) isShield() bool {
 	return hasStatus && hasPaths && !slices.ContainsFunc(r.matches, isOther)
 }
 
+// shieldedPaths returns the paths for which a rule with the form of a shield is the operator's, and not the user's: the
+// paths of closed and internal APIs, and those whose spellings the route refuses. The caller holds the lock.
+func (d *Directory) shieldedPaths(rules []rule, root outerRoute) map[string]bool {
+	paths := map[string]bool{}
+	for _, n := range d.nestedIn(root.scope("")) {
+		if n.isShield {
+			paths[n.route.Path] = true
+		}
+	}
+	for _, r := range rules {
+		for _, refusal := range r.spellings {
+			paths[refusal.spellingsOf] = true
+		}
+	}
+	return paths
+}
+
 // migrateShields reads the shields that 0.8.0 and earlier versions have stored in the route for "/". Those shields left
 // out other routes with withoutHeaders, and repeated their matches for single hosts. Nothing updates such exceptions.
-func migrateShields(rules []rule) {
+func migrateShields(rules []rule, shielded map[string]bool) {
 	for i, r := range rules {
 		var plain []any
 		for _, m := range r.matches {
@@ -60,7 +77,7 @@ func migrateShields(rules []rule) {
 				plain = append(plain, fields)
 			}
 		}
-		if migrated := r.with("match", plain); migrated.isShield() {
+		if migrated := r.with("match", plain); migrated.isShield() && shielded[migrated.path()] {
 			rules[i] = migrated
 		}
 	}
