@@ -83,13 +83,14 @@ func Read(from Sources) ([]Object, error) {
 
 // readError rewords an error of kubectl's reader or of Kustomize, and removes the values that the error quotes.
 func readError(read origin, recursive bool, err error) error {
-	if before, _, found := strings.Cut(err.Error(), "document separator"); found {
+	cause := withoutQuotes(err.Error())
+	if before, _, found := strings.Cut(cause, "document separator"); found {
 		return errors.New(before + "document separator: put --- on a line of its own, and end lines with LF or CRLF")
 	}
 	if explained := explain(read.source, recursive, err); explained != nil {
 		return explained
 	}
-	return errors.New(withoutQuotes(err.Error()) + invalidOrigin(read, err).hint)
+	return errors.New(cause + invalidOrigin(read, err).hint)
 }
 
 // IsKustomization reports whether a path is a folder with a kustomization.

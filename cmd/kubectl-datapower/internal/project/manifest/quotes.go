@@ -25,12 +25,14 @@ var quotes = []struct {
 	{regexp.MustCompile(`(?s)line \[[\d ]*\] has invalid utf8.*`), "a line is not valid UTF-8: save the file as UTF-8"},
 	{regexp.MustCompile(`(?s)illegally repeats the key .*`), "repeats a key: give each literal and each line of " +
 		"its env files the form KEY=VALUE, with a key of its own"},
-	// The configuration of a plugin has inline content under these keys, or as a quoted item of a list.
-	{regexp.MustCompile(`(?s) with config: .*((patch|patches|jsonOp|literals|sourceValue):|- [|>'"\\]).*`),
+	// The configuration of a plugin has inline content under these keys, or as a quoted path or item of a list.
+	{regexp.MustCompile(`(?s) with config: .*((patch(es)?|jsonOp|literals|sourceValue):|(-|[^[]path:) [|>'"\\]).*`),
 		": an inline patch or value is invalid: check its syntax, or move it into a file"},
 	{regexp.MustCompile(`(?s)(\[patch: |(target for patch) ).*`), "$2(an inline patch)"},
 	// Kustomize takes invalid inline YAML for a path.
 	{regexp.MustCompile(`(?s) from '[^']*(\n|: ).*`), ": an inline entry is not valid YAML"},
+	{regexp.MustCompile(`(?s)(is out of bounds) for value .*`), "$1"},
+	{regexp.MustCompile("(?s)(cannot decode !!\\w+) `.*`"), "$1"},
 	// A value may begin with an asterisk, as a password may.
 	{regexp.MustCompile(`unknown anchor '.*' referenced`), "a value begins with * but names no anchor: quote it"},
 	// The end of the error repeats the document.

@@ -41,6 +41,17 @@ func TestNoErrorOfABuildQuotesTheValueOfASecret(t *testing.T) {
 		},
 		"an inline generator": {"generators: [" + broken + "]", "", "inline entry"},
 		"a broken patch file": {generated + "patches: [{path: a.env}]", "{a: hush, [}", `path: \\?"a.env`},
+		"a patch as a path":   {generated + "patches: [{path: " + broken + "}]", "", "inline patch"},
+		"a wrong tag": {
+			generated + `patches: [{patch: "` + secret + `data: {a: !!int hush}"}]`, "", "cannot decode !!str as",
+		},
+		"a missing part of a value": {
+			"secretGenerator: [{name: a, literals: [a=hush]}]\nreplacements: [{targets: [{select: {name: a}}], " +
+				"source: {name: a, fieldPath: data.a, options: {delimiter: ':', index: 1}}}]", "", "out of bounds$",
+		},
+		"a literal like another error": {
+			"secretGenerator: [{name: a, literals: [a=hush, document separator]}]", "", "as KEY=VALUE",
+		},
 	} {
 		folder := folderWith(t, map[string]string{
 			"base/kustomization.yaml": c.list, "base/a.env": c.env,
@@ -51,7 +62,7 @@ func TestNoErrorOfABuildQuotesTheValueOfASecret(t *testing.T) {
 		for _, built := range []string{"base", "overlay", "user"} {
 			_, err := Read(Sources{Files: []string{filepath.Join(folder, built)}})
 			require.Error(t, err, name)
-			assert.NotContains(t, err.Error(), "hush", name)
+			assert.NotRegexp(t, "hush|aHVzaA", err.Error(), name)
 			if built == "base" {
 				assert.Regexp(t, c.want, err.Error(), name)
 			}
