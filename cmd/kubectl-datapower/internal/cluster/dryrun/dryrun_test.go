@@ -87,6 +87,13 @@ func TestNoGapInAKnownTextGivesAValueAway(t *testing.T) {
 	assert.NotContains(t, refusalOf(errors.New("denies hush-hush"), secret, Result{}).Error(), "hush")
 }
 
+// Kustomize takes a part of a value for the key if a literal has a colon in place of its first =.
+func TestARefusalQuotesNoInvalidKeyOfASecret(t *testing.T) {
+	secret := parse(t, "{kind: Secret, metadata: {name: a, namespace: b}, data: {'token:hush': PQ==}}")
+	err := refusalOf(errors.New(`data[token:hush]: Invalid value: "token:hush": no valid key`), secret, Result{})
+	assert.EqualError(t, err, "the API server refuses Secret b/a: data[(hidden)]: Invalid value: (hidden): no valid key")
+}
+
 func TestOnlyAFieldThatAnotherManagerHasChangedCountsAsDrifted(t *testing.T) {
 	live := parse(t, `{spec: {replicas: 1, image: a, update: {mode: a, surge: 0}}, metadata: {managedFields: [
   {manager: helm, fieldsV1: {'f:spec': {'f:image': {}, 'f:update': {'f:mode': {}}}}},

@@ -94,7 +94,9 @@ func publicParts(file *unstructured.Unstructured, message string) []string {
 	parts := []string{strconv.Quote(file.GetName()), strconv.Quote(file.GetNamespace())}
 	data, _ := manifest.Data(file) // Other kinds have no keys.
 	for key := range data {
-		parts = append(parts, "["+key+"]")
+		if manifest.IsValidKey(key) {
+			parts = append(parts, "["+key+"]")
+		}
 	}
 	denied, isDenied := denial.Find(message)
 	if isDenied && strings.HasPrefix(message, denied.Text) { // A later denial may be a value that a policy quotes.
@@ -131,7 +133,10 @@ func secretsOf(object *unstructured.Unstructured) (secrets []string) {
 	}
 	for _, name := range []string{"data", "stringData"} {
 		entries, _ := object.Object[name].(map[string]any)
-		for _, value := range entries {
+		for key, value := range entries {
+			if !manifest.IsValidKey(key) { // Kustomize takes a part of a password for a key if = is missing.
+				secrets = append(secrets, key)
+			}
 			text := fmt.Sprint(value)
 			decoded, _ := base64.StdEncoding.DecodeString(text)
 			secrets = append(secrets, text, string(decoded), base64.StdEncoding.EncodeToString([]byte(text)))
