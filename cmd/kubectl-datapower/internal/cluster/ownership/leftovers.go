@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 )
 
 // manualManagers are the field managers of the commands with which a person edits an object.
@@ -33,11 +34,18 @@ func Leftovers(live, file *unstructured.Unstructured) []string {
 	return sets.List(names.Delete(""))
 }
 
-// IsScaled reports whether kubectl scale or an autoscaler has set the present replicas of an object.
+// IsScaled reports whether kubectl scale or an autoscaler has set the present replicas of an object. After a scale to
+// 0, the API server records no manager for the replicas, not even for a later scale. A default may have none either.
 func IsScaled(live *unstructured.Unstructured) bool {
-	return slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		return entry.Subresource == "scale"
-	})
+	entries := live.GetManagedFields()
+	ownsReplicas := func(entry metav1.ManagedFieldsEntry) bool {
+		return fieldsOf(entry).Has(fieldpath.MakePathOrDie("spec", "replicas"))
+	}
+	isScale := func(entry metav1.ManagedFieldsEntry) bool { return entry.Subresource == "scale" }
+	hasLostManager := len(entries) > 0 && !slices.ContainsFunc(entries, ownsReplicas)
+	replicas, isSet, _ := unstructured.NestedInt64(live.Object, "spec", "replicas")
+	isDefault := !isSet || replicas == v1beta3.DefaultReplicas
+	return slices.ContainsFunc(entries, isScale) || (hasLostManager && !isDefault)
 }
 
 // nameOf is empty unless a path is below the spec or the data of an object.

@@ -81,3 +81,29 @@ metadata: {name: scripts, managedFields: [{manager: kubectl-edit, fieldsV1: {"f:
 	assert.Equal(t, []string{"scripts/a.js"}, Leftovers(scripts, parse(t, "kind: ConfigMap")))
 	assert.Empty(t, Leftovers(scripts, parse(t, `data: {a.js: ""}`)))
 }
+
+// The API server records no manager for a scale to 0, nor for any later scale.
+func TestReplicasThatNoManagerOwnsAreScaledUnlessTheyAreTheDefault(t *testing.T) {
+	const (
+		version  = "{manager: kubectl, fieldsV1: {'f:spec': {'f:version': {}}}}"
+		replicas = "{manager: kubectl, fieldsV1: {'f:spec': {'f:replicas': {}}}}"
+		scale    = "{manager: kubectl, subresource: scale, fieldsV1: {'f:spec': {'f:replicas': {}}}}"
+	)
+	for _, c := range []struct {
+		spec, managers string
+		want           bool
+	}{
+		{"replicas: 1", scale, true},
+		{"replicas: 0", version, true},
+		{"replicas: 2", version, true},
+		{"replicas: 1", version, false},
+		{"replicas: 0", version + "," + replicas, false},
+		{"replicas: 0", "", false},
+		{"", version, false},
+	} {
+		text := "{kind: DataPowerService, spec: {" + c.spec + "}, metadata: {managedFields: [" + c.managers + "]}}"
+		live := &unstructured.Unstructured{}
+		require.NoError(t, yaml.Unmarshal([]byte(text), live))
+		assert.Equal(t, c.want, IsScaled(live), c)
+	}
+}
