@@ -52,13 +52,23 @@ func (d *deployment) planAfterOthers(ctx context.Context) (plan preview.FolderPl
 	return plan, d.withEarlyObjects(err)
 }
 
-// checkNotOvertaken fails if the record has changed since the guards have read it.
+// checkNotOvertaken fails if the record has changed since the guards have read it, or if someone has created the
+// service without a record. It reads the record last, because another deployment writes the record first.
 func (d *deployment) checkNotOvertaken(ctx context.Context) error {
-	current, err := d.target.readRecord(ctx)
-	if err == nil && current.version != d.record.version {
-		return d.overtakenError()
+	service, err := d.target.readLive(ctx, d.target.service)
+	if err != nil {
+		return err
 	}
-	return err
+	current, err := d.target.readRecord(ctx)
+	switch {
+	case err != nil:
+		return err
+	case current.version != d.record.version:
+		return d.overtakenError()
+	case service != nil && current.data[keyFolder] == "":
+		return d.unrecordedRefusal()
+	}
+	return nil
 }
 
 // applyEarly applies objects, and notes them for a later refusal.
