@@ -36,6 +36,9 @@ func (rules Ignored) Covers(kind, pointer string) bool {
 // chart does not render.
 func (rules Ignored) keepLive(desired, live *unstructured.Unstructured) {
 	suspended := driftrule.TakeSuspended(desired)
+	if desired.GetKind() == virtualService && rules.pointIntoHTTPRules() {
+		live = withPairedRules(desired, live)
+	}
 	for _, pointer := range rules.pointers(desired.GetKind()) {
 		if !slices.Contains(suspended, pointer) {
 			driftrule.Keep(desired.Object, live.Object, pointer)
