@@ -23,7 +23,8 @@ func (t *trial) lostCanary() rolloutstate.Pod {
 	if t.canary != nil || !t.Plan.HasTrial() || !t.lacksVerdict() {
 		return rolloutstate.Pod{}
 	}
-	if rolloutstate.SoakOf(t.Rollout).HasBegunUnder(t.Plan.Policy) {
+	isStopped := rolloutstate.ReplicasOf(t.Set) == 0
+	if isStopped || rolloutstate.SoakOf(t.Rollout).HasBegunUnder(t.Plan.Policy) {
 		return rolloutstate.Pod{}
 	}
 	reported := ptr.Deref(t.Rollout.Status.Canary, v1beta3.Canary{})

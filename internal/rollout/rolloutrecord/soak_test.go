@@ -74,7 +74,14 @@ func TestTheLossOfAFailingCanaryRejectsNothingAfterItsSoakHasBegun(t *testing.T)
 	record.Failure = record.Policy.Reject("GatewayFailed", "it is not ready")
 	for subject, rejects := range map[string]bool{"pod/": false, "pod/earlier retry": true} {
 		soak := rolloutstate.Soak{Subject: subject, Since: time.Now()}
-		o := Observation{Pods: ready("a"), VerdictFor: "b", Soak: soak}
+		o := Observation{Replicas: 1, Pods: ready("a"), VerdictFor: "b", Soak: soak}
 		assert.Equal(t, rejects, followCanary(record, o).Rejection.Rejected(), subject)
 	}
+}
+
+func TestAStopRejectsNoCanaryThatWasStillFailingACheck(t *testing.T) {
+	record := Record{Stable: new(named("a")), Desired: named("b"), Policy: gateWith(5)}
+	record.Failure = record.Policy.Reject("RequestFailed", "the port is not open yet")
+	stopped := followCanary(record, Observation{})
+	assert.False(t, followCanary(stopped, Observation{Replicas: 2}).Rejection.Rejected())
 }

@@ -80,6 +80,12 @@ func TestTheAddressesOfOneRepositoryMatchForEachProtocol(t *testing.T) {
 	}
 }
 
+func TestASimilarRemoteWithAnotherHistoryIsAnotherRepository(t *testing.T) {
+	recorded := repository{monday, "payments/gateway"}
+	assert.True(t, repository{tuesday, "retail/payments/gateway"}.isOtherThan(recorded))
+	assert.False(t, repository{tuesday, "payments/gateway"}.isOtherThan(recorded), "The history was rewritten.")
+}
+
 func TestASuccessFillsInOnlyTheEmptyValuesOfTheRepository(t *testing.T) {
 	r := record{}.deployed(checkout{commit: monday, origin: "team/shop"})
 	r = r.deployed(checkout{commit: tuesday, repository: repository{monday, "fork/shop"}})

@@ -42,7 +42,11 @@ func (r repository) isOtherThan(other repository) bool {
 	return oneDiffers && !r.matches(other)
 }
 
+// matches needs equal remotes if the histories differ, because a subgroup can repeat the end of another path.
 func (r repository) matches(other repository) bool {
+	if differ(r.firstCommit, other.firstCommit) {
+		return match(r.origin, other.origin)
+	}
 	return match(r.firstCommit, other.firstCommit) || isSameRemote(r.origin, other.origin)
 }
 
