@@ -3,6 +3,7 @@
 package gate
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -147,9 +148,9 @@ func (t *trial) holdForDoubt() Decision {
 // earlierDoubt returns the doubt that any canary of the change has raised since the last retry.
 func (o Observation) earlierDoubt() string {
 	if soak := rolloutstate.SoakOf(o.Rollout); soak.HasBegunUnder(o.Plan.Policy) {
-		return soak.Doubt
+		return cmp.Or(soak.Doubt, o.Plan.Doubt)
 	}
-	return ""
+	return o.Plan.Doubt
 }
 
 // errorsChecks returns the result of the check errors, or nil if no soak has begun.
@@ -159,13 +160,16 @@ func (o Observation) errorsChecks() []v1beta3.Check {
 	switch {
 	case stored.Subject == "":
 		return nil
+	case o.earlierDoubt() != "" && !stored.areDoubtful(): // The present totals would not explain the wait.
+		check.Result = v1beta3.CheckRetrying
+		check.Message = text.OneLine(o.earlierDoubt(), maxCheckMessage)
 	case stored.WhySkipped != "":
 		check.Result = v1beta3.CheckSkipped
 		check.Message = text.OneLine(stored.WhySkipped, maxCheckMessage)
 	case !stored.IsCompared:
 		check.Result = v1beta3.CheckPending
 		check.Message = ""
-	case stored.areDoubtful(), stored.Series >= rejectingMinutes, o.earlierDoubt() != "":
+	case stored.areDoubtful(), stored.Series >= rejectingMinutes:
 		check.Result = v1beta3.CheckRetrying
 	}
 	return []v1beta3.Check{check}

@@ -134,6 +134,15 @@ func TestOnlyAPersonOrTheRemovalOfTheSoakOverridesADoubt(t *testing.T) {
 	}
 }
 
+func TestTheDoubtOfAnEarlierRolloutHoldsAQuietSoak(t *testing.T) {
+	s := newScene(t, timedSoak)
+	s.Plan.Doubt = "canary 14 (14 faults), old gateway 0 (0)"
+	require.EqualValues(t, isHeld, s.soakUntil(20*time.Minute, quiet))
+	assert.Equal(t, "Retrying: "+s.Plan.Doubt, s.errorsCheck())
+	promoted(s)
+	assert.Equal(t, Passed, s.soakUntil(time.Minute, quiet))
+}
+
 func TestAnApprovalYieldsToErrorsThatOnlyTheLastCheckFinds(t *testing.T) {
 	for want, last := range map[Result]logSource{Passed: quiet, isHeld: refusals} {
 		s := newScene(t, supervised)

@@ -4,6 +4,7 @@ package rolloutrecord
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -67,4 +68,34 @@ func TestARetryWaitsUntilTheAbortHasExpired(t *testing.T) {
 	require.True(t, isAborted(record))
 	o.Aborted = ""
 	assert.False(t, isAborted(Next(record, o, nil)))
+}
+
+func TestADoubtStaysWithItsEdit(t *testing.T) {
+	const doubt = "canary 14 (14 faults), old gateway 0 (0)"
+	stable := releaseWith("a", "a", "a")
+	edit := releaseWith("b", "a", "a")
+	for name, c := range map[string]struct {
+		next            Revision
+		retry, accepted string
+		want            string
+	}{
+		"the loss of the rollout": {next: edit, want: doubt},
+		"a renewal":               {next: releaseWith("b", "b", "a"), want: doubt},
+		"a site change":           {next: releaseWith("b", "a", "b"), want: doubt},
+		"another edit":            {next: releaseWith("c", "a", "a")},
+		"a revert":                {next: stable},
+		"a revert with a renewal": {next: releaseWith("a", "b", "a")},
+		"a retry":                 {next: edit, retry: "1"},
+		"accepting and a renewal": {next: releaseWith("b", "b", "a"), accepted: edit.Name},
+	} {
+		record := Record{Stable: &stable, Desired: edit, Policy: gateWith(5)}
+		o := Observation{Replicas: 2, Pods: ready(stable.Name), VerdictFor: edit.Name}
+		o.Soak = rolloutstate.Soak{Pod: "gw-1", Subject: "uid/", Since: time.Unix(1, 0), Doubt: doubt}
+		o.Retry = c.retry
+		o.Accepted = c.accepted
+		record = Next(record, o, &Change{Revision: c.next, Policy: gateWith(5), PreviousReplicas: 2})
+
+		o = Observation{Replicas: 2, Pods: ready(stable.Name), Retry: c.retry}
+		assert.Equal(t, c.want, Decide(Next(record, o, nil), o).Doubt, name)
+	}
 }

@@ -49,6 +49,9 @@ type Record struct {
 	UnderRecheck rolloutstate.Verdict `json:"underRecheck,omitzero"`
 	// Failure is the check that the canary is failing. It becomes the Rejection if the canary disappears.
 	Failure rolloutstate.Verdict `json:"failure,omitzero"`
+	// Doubt is that of a soak of the candidate's edit. The record keeps it, because a renewal or a site change
+	// begins a new DataPowerRollout, and a restore loses the old one.
+	Doubt string `json:"doubt,omitempty"`
 	// GivenUp are the groups whose data may be lost, although the gateways of Desired cannot join them.
 	GivenUp []rolloutstate.Group `json:"givenUp,omitempty"`
 	// WithoutSitePart is the hash that the candidate had before it got a site's part. A revert returns to that hash.

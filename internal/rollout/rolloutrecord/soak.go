@@ -18,6 +18,25 @@ func hasSoaked(r Record, o Observation) bool {
 	return o.VerdictFor == r.Desired.Name && o.Soak.HasBegunUnder(r.Policy)
 }
 
+// noteDoubt remembers the doubt of the candidate's soak, until that candidate becomes stable.
+func noteDoubt(r Record, o Observation) Record {
+	switch {
+	case !r.HasCandidate():
+		r.Doubt = ""
+	case hasSoaked(r, o) && o.Soak.Doubt != "":
+		r.Doubt = o.Soak.Doubt
+	}
+	return r
+}
+
+// keepDoubt makes a doubt outlast each change that is no further edit. before is the record without the change.
+func keepDoubt(r Record, before Record) Record {
+	if r.Doubt != "" && hasUserEdit(before.Desired, r.Desired) {
+		r.Doubt = ""
+	}
+	return r
+}
+
 // holdsSoak reports whether the end of a soak must promote nothing. The sidecar learns of an obstacle or a refusal only
 // from the next plan, so its verdict may have come first.
 func holdsSoak(r Record, o Observation) bool {
