@@ -47,7 +47,7 @@ func run() int {
 	plugin.AddConnectionFlags(cmd, flags)
 	cmd.SetArgs(plugin.Arguments(os.Args))
 	if err := interrupt.Run(context.Background(), signals, cmd.ExecuteContext); err != nil {
-		if errors.Is(err, cli.ErrSoaking) || errors.Is(err, rollout.ErrInDoubt) { // Nothing has failed.
+		if errors.Is(err, cli.ErrSoaking) || errors.Is(err, rollout.ErrHeld) { // Nothing has failed.
 			fmt.Fprintln(target.Writer(os.Stderr), "Waiting:", err)
 			return 3
 		}

@@ -96,7 +96,8 @@ func TestOnlyAnAcceptanceEndsASoakWithAnObstacle(t *testing.T) {
 	assert.Regexp(t, accept, u.Run("rollout", "promote", "gw"))
 	assert.NotContains(t, ServiceOf(t, u).Annotations, datapower.PromoteRevisionAnnotation)
 	err := u.Run("rollout", "status", "gw")
-	require.ErrorIs(t, err, cli.ErrSoaking)
+	require.ErrorIs(t, err, ErrHeld)
+	require.NotErrorIs(t, err, cli.ErrSoaking, "deploy would advise an approval that must fail")
 	assert.Regexp(t, accept, err)
 
 	require.NoError(t, u.Run("rollout", "accept", "gw", "--yes"))

@@ -18,10 +18,10 @@ import (
 )
 
 var (
-	// ErrInDoubt is returned instead of [cli.ErrSoaking] if the canary's errors hold the soak. The change has not
+	// ErrHeld is returned instead of [cli.ErrSoaking] if a doubt or an obstacle holds the soak. The change has not
 	// failed, but the approval of a deployment would not end the soak.
-	ErrInDoubt = errors.New("the soak waits for you")
-	// ErrNotApproved is returned when the canary's errors keep a deployment from promoting its change.
+	ErrHeld = errors.New("the soak waits for you")
+	// ErrNotApproved is returned when such a hold keeps a deployment from promoting its change.
 	ErrNotApproved = errors.New("the change is not promoted")
 )
 
@@ -34,15 +34,19 @@ func doubtedRollout(r revisions.Revisions) *v1beta1.DataPowerRollout {
 	return soaking
 }
 
+// holdError returns the result of a wait for a soak that no approval ends.
+func (f statusFlags) holdError() error {
+	if f.deployment != nil && f.deployment.CheckApproval != nil {
+		return ErrNotApproved
+	}
+	return ErrHeld
+}
+
 // doubtError has the numbers, and ends with the command for each decision.
 func (f statusFlags) doubtError(service *v1beta3.DataPowerService, doubted *v1beta1.DataPowerRollout) error {
-	result := ErrInDoubt
-	if f.deployment != nil && f.deployment.CheckApproval != nil {
-		result = ErrNotApproved
-	}
 	number := rolloutstate.Number(doubted)
 	return fmt.Errorf("%w, because %s\nTo reject the change, run:\n  %s\nIf the errors are harmless, run:\n  %s",
-		result, cli.OneLine(rolloutstate.SoakOf(doubted).DescribeDoubt()),
+		f.holdError(), cli.OneLine(rolloutstate.SoakOf(doubted).DescribeDoubt()),
 		rolloutstate.AbortCommand(number, service), rolloutstate.PromoteCommand(number, service))
 }
 

@@ -57,8 +57,8 @@ func TestADoubtEndsAWaitAndOnlyAPersonOverridesIt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		u := verifying(t, v1beta3.RolloutGate{SoakSeconds: new(int32(60))}, datapower.ReasonAwaitingPromotion)
 		raiseDoubt(t, u)
-		require.EqualError(t, u.Run("rollout", "status", "gw", "--watch"), ErrInDoubt.Error()+doubtAdvice)
-		require.ErrorIs(t, deploy(t, u, Deployment{}), ErrInDoubt)
+		require.EqualError(t, u.Run("rollout", "status", "gw", "--watch"), ErrHeld.Error()+doubtAdvice)
+		require.ErrorIs(t, deploy(t, u, Deployment{}), ErrHeld)
 		approval := Deployment{CheckApproval: func(context.Context, Outcome) error { return nil }}
 		require.EqualError(t, deploy(t, u, approval), ErrNotApproved.Error()+doubtAdvice)
 		assert.NotContains(t, ServiceOf(t, u).Annotations, datapower.PromoteRevisionAnnotation)
@@ -79,5 +79,18 @@ func TestAnApprovalFailsOnADoubtThatArisesAfterItsLook(t *testing.T) {
 			return nil
 		}}
 		require.ErrorIs(t, deploy(t, u, approval), ErrNotApproved)
+	})
+}
+
+func TestAnApprovalFailsOnADoubtBesideAnObstacle(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		u := supervisedSoak(t)
+		raiseDoubt(t, u)
+		replan(t, u, func(p *rolloutstate.Plan) {
+			p.Obstacle = rolloutstate.Verdict{Reason: datapower.ReasonLintFailed, Message: "a certificate has expired"}
+		})
+		err := deploy(t, u, Deployment{CheckApproval: func(context.Context, Outcome) error { return nil }})
+		require.ErrorIs(t, err, ErrNotApproved)
+		assert.Regexp(t, "has expired.* rollout accept gw -n prod$", err)
 	})
 }

@@ -119,7 +119,11 @@ func withLongSoak(ctx context.Context, r revisions.Revisions, p progress) progre
 // soakError ends with the command that continues the rollout. A deployment adds its own command for the promotion.
 func (f statusFlags) soakError(r reading) error {
 	soaking := soakingRollout(r.Revisions)
-	ending := rolloutstate.PlanOf(r.Set).SoakEnding(rolloutstate.SoakOf(soaking), r.Service)
+	plan := rolloutstate.PlanOf(r.Set)
+	ending := plan.SoakEnding(rolloutstate.SoakOf(soaking), r.Service)
+	if ending == rolloutstate.EndsByAcceptance {
+		return fmt.Errorf("%w: %s", f.holdError(), cli.OneLine(plan.WhyNoPromotion(r.Service)))
+	}
 	if ending == rolloutstate.EndsAfterDoubt {
 		return f.doubtError(r.Service, soaking)
 	}
