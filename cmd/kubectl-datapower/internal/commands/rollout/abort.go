@@ -26,6 +26,7 @@ const (
 	// abortTimeout is how long the operator may take to react, which includes the election of a new leader.
 	abortTimeout  = 2 * time.Minute
 	abortInterval = 250 * time.Millisecond
+	repeatSoon    = ", so repeat this command in a moment"
 )
 
 func newAbort(o cli.Options) *cobra.Command {
@@ -64,18 +65,21 @@ func candidateOf(r revisions.Revisions) (*v1beta1.DataPowerRollout, error) {
 			ErrNotAborted, pauseAdvice(r))
 	}
 	plan := rolloutstate.PlanOf(r.Set)
+	if plan.AwaitsRetry(r.Service) { // The abort would expire with the rejection that the retry ends.
+		return nil, fmt.Errorf("%w, because %s%s", ErrNotAborted, notRetried, repeatSoon)
+	}
 	if !plan.HasTrial() && !plan.Verdict.IsAborted() {
-		return nil, fmt.Errorf("%w, because no change is on trial: %s", ErrNotAborted, wayBack(r))
+		return nil, fmt.Errorf("%w, because no change is on trial: %s", ErrNotAborted, withoutTrial(r))
 	}
 	if len(r.Rollouts) == 0 || r.Rollouts[0].Name != plan.Desired {
-		return nil, fmt.Errorf("%w, because the change has no revision yet: %s", ErrNotAborted, wayBack(r))
+		return nil, fmt.Errorf("%w, because the change has no revision yet: %s", ErrNotAborted, withoutTrial(r))
 	}
 	return &r.Rollouts[0], nil
 }
 
 // abort asks the operator to reject a candidate, and waits for the result.
 func abort(ctx context.Context, c cli.Clients, r revisions.Revisions, candidate *v1beta1.DataPowerRollout) error {
-	if rolloutstate.PlanOf(r.Set).Verdict.IsAborted() && !r.AwaitsRetry() {
+	if rolloutstate.PlanOf(r.Set).Verdict.IsAborted() {
 		return nil
 	}
 	if err := c.Annotate(ctx, r.Service, datapower.AbortRevisionAnnotation, candidate.Name); err != nil {
@@ -112,12 +116,18 @@ func isAborted(r revisions.Revisions, candidate *v1beta1.DataPowerRollout) (bool
 	return false, nil
 }
 
+// withoutTrial says what the user can do if there is no trial, although one may be about to begin.
+func withoutTrial(r revisions.Revisions) string {
+	if !r.Applied() && r.Failure() == nil {
+		return notApplied + repeatSoon
+	}
+	return wayBack(r)
+}
+
 // wayBack says how the user can take the newest change back without an abort.
 func wayBack(r revisions.Revisions) string {
 	plan := rolloutstate.PlanOf(r.Set)
 	switch {
-	case !r.Applied() && r.Failure() == nil:
-		return notApplied + ", so repeat this command in a moment"
 	case !plan.HasState():
 		return "revert the change in your files, or run " + rolloutstate.Command("undo", r.Service)
 	case plan.UndoCommand(r.Service) != "":

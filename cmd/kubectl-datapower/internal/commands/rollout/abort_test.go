@@ -59,6 +59,10 @@ func TestAnAbortReportsWhatTheOperatorHasDecided(t *testing.T) {
 			go func() { result <- u.Run("rollout", "abort", "gw", "--revision=2") }()
 			time.Sleep(time.Second)
 			assert.Equal(t, "gw-2", ServiceOf(t, u).Annotations[datapower.AbortRevisionAnnotation])
+			set := setOf(t, u)
+			set.Generation++ // Kubernetes needs a moment to observe each step.
+			require.NoError(t, u.Cluster().Update(t.Context(), set))
+			require.Greater(t, setOf(t, u).Generation, set.Status.ObservedGeneration)
 			replan(t, u, decide)
 			if wantError == "" {
 				require.NoError(t, <-result)
@@ -85,6 +89,16 @@ func TestARefusedAbortChangesNothing(t *testing.T) {
 	require.NoError(t, u.Cluster().Update(t.Context(), service))
 	require.ErrorContains(t, u.Run("rollout", "abort", "gw"), "datapower.ibm.com/pause-")
 	assert.NotContains(t, ServiceOf(t, u).Annotations, datapower.AbortRevisionAnnotation)
+}
+
+func TestAnAbortDoesNotSucceedWhileARetryIsAboutToEndIt(t *testing.T) {
+	u := supervisedSoak(t)
+	replan(t, u, func(p *rolloutstate.Plan) {
+		p.State, p.Verdict = rolloutstate.Rejected, p.Policy.Reject(datapower.ReasonAborted, "")
+	})
+	require.NoError(t, u.Run("rollout", "abort", "gw"))
+	require.NoError(t, u.Run("rollout", "retry", "gw"))
+	require.ErrorIs(t, u.Run("rollout", "abort", "gw"), ErrNotAborted)
 }
 
 func TestOnlyAnAcceptanceEndsASoakWithAnObstacle(t *testing.T) {
