@@ -59,6 +59,10 @@ func TestAnAbortReportsWhatTheOperatorHasDecided(t *testing.T) {
 			go func() { result <- u.Run("rollout", "abort", "gw", "--revision=2") }()
 			time.Sleep(time.Second)
 			assert.Equal(t, "gw-2", ServiceOf(t, u).Annotations[datapower.AbortRevisionAnnotation])
+			set := setOf(t, u)
+			set.Generation++ // Kubernetes needs a moment to observe each step.
+			require.NoError(t, u.Cluster().Update(t.Context(), set))
+			require.Greater(t, setOf(t, u).Generation, set.Status.ObservedGeneration)
 			replan(t, u, decide)
 			if wantError == "" {
 				require.NoError(t, <-result)
@@ -87,6 +91,16 @@ func TestARefusedAbortChangesNothing(t *testing.T) {
 	assert.NotContains(t, ServiceOf(t, u).Annotations, datapower.AbortRevisionAnnotation)
 }
 
+func TestAnAbortDoesNotSucceedWhileARetryIsAboutToEndIt(t *testing.T) {
+	u := supervisedSoak(t)
+	replan(t, u, func(p *rolloutstate.Plan) {
+		p.State, p.Verdict = rolloutstate.Rejected, p.Policy.Reject(datapower.ReasonAborted, "")
+	})
+	require.NoError(t, u.Run("rollout", "abort", "gw"))
+	require.NoError(t, u.Run("rollout", "retry", "gw"))
+	require.ErrorIs(t, u.Run("rollout", "abort", "gw"), ErrNotAborted)
+}
+
 func TestOnlyAnAcceptanceEndsASoakWithAnObstacle(t *testing.T) {
 	const accept = "has expired.* kubectl datapower rollout accept gw -n prod$"
 	u := supervisedSoak(t)
@@ -96,7 +110,8 @@ func TestOnlyAnAcceptanceEndsASoakWithAnObstacle(t *testing.T) {
 	assert.Regexp(t, accept, u.Run("rollout", "promote", "gw"))
 	assert.NotContains(t, ServiceOf(t, u).Annotations, datapower.PromoteRevisionAnnotation)
 	err := u.Run("rollout", "status", "gw")
-	require.ErrorIs(t, err, cli.ErrSoaking)
+	require.ErrorIs(t, err, ErrHeld)
+	require.NotErrorIs(t, err, cli.ErrSoaking, "deploy would advise an approval that must fail")
 	assert.Regexp(t, accept, err)
 
 	require.NoError(t, u.Run("rollout", "accept", "gw", "--yes"))
