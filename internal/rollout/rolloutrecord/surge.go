@@ -41,6 +41,8 @@ func needsExtraPod(r Record, o Observation, plan rolloutstate.Plan) bool {
 		return r.Policy.Surge && replacesPods && mayResize && r.Desired.Name != ""
 	case extra >= 0 && o.Pods[extra].Ready && !mayResize: // A serving extra pod stays until the other gateways serve.
 		return true
+	case extra >= 0 && awaitsSavedLog(r, o, o.Pods[extra]):
+		return true
 	case extra < 0 && !isWritten: // A missing extra pod must not start from the template of an earlier plan.
 		return false
 	case isNewCandidate && !othersServe: // A gateway is down, so that gateway takes the change first.
@@ -49,6 +51,13 @@ func needsExtraPod(r Record, o Observation, plan rolloutstate.Plan) bool {
 		return false
 	}
 	return r.Policy.Surge && (replacesPods || hasCanary)
+}
+
+// awaitsSavedLog reports whether a pod is an aborted canary whose log the sidecar may still have to save. The sidecar
+// does so before it stores the abort.
+func awaitsSavedLog(r Record, o Observation, pod rolloutstate.Pod) bool {
+	isStored := o.VerdictFor == r.Desired.Name && o.Verdict.Under(r.Policy).IsAborted()
+	return isAborted(r) && pod.Runs(r.Desired.Name) && !isStored
 }
 
 // isHeldUpByFailedPod reports whether Kubernetes creates no higher pod, because an outdated pod fails to start.

@@ -44,6 +44,26 @@ func TestAReadyExtraPodOutlastsTheWriteOfAnUndo(t *testing.T) {
 	assert.Zero(t, Decide(r, o).ExtraPod)
 }
 
+// The sidecar saves the canary's log just before it stores the abort.
+func TestAnAbortedExtraPodStaysUntilTheSidecarHasStoredTheAbort(t *testing.T) {
+	r := Record{Stable: new(named("a")), Desired: named("b"), Policy: gateWith(5)}
+	r.Policy.Surge = true
+	r.Rejection = r.Policy.Reject(datapower.ReasonAborted, abortMessage)
+	for name, canary := range map[string]Pod{
+		"before the soak": {Name: "gw-1", Revision: "b", GateClosed: true},
+		"during the soak": {Name: "gw-1", Revision: "b", Ready: true, Soaks: true},
+	} {
+		o := Observation{
+			Replicas: 1, Pods: []Pod{{Name: "gw-0", Revision: "a", Ready: true}, canary}, VerdictFor: "b",
+			Set: &Set{Plan: Plan{Hash: r.Desired.Hash, ExtraPod: 1}, Replicas: 1, Current: "a", InSync: true},
+		}
+		o.Set.Plan = Decide(r, o)
+		assert.EqualValues(t, 1, Decide(r, o).ExtraPod, name)
+		o.Verdict = r.Rejection
+		assert.Zero(t, Decide(r, o).ExtraPod, name)
+	}
+}
+
 func TestOnlyTheSpecsOwnMaxSurgeZeroRemovesTheLastGatewayThatServes(t *testing.T) {
 	for spec, freesRoom := range map[string]bool{`{"updateStrategy":{"maxSurge":0}}`: true, `{}`: false} {
 		r := Record{Stable: new(named("b")), Desired: named("b")}
