@@ -29,11 +29,11 @@ const (
 	EndsByAcceptance Ending = "Acceptance"
 	// EndsAfterDoubt means that a person has to judge the canary's errors. See [Plan.HeedsDoubt].
 	EndsAfterDoubt Ending = "Doubt"
-	// EndsAfterResume means that the rollout is paused. A promotion still ends the soak.
-	EndsAfterResume Ending = "Resume"
-	// EndsAfterPause means that reconciliation is paused. The helm-operator would not act on a verdict, so the checks
-	// have to go on.
-	EndsAfterPause Ending = "Pause"
+	// EndsAfterRolloutPause means that the rollout is paused. A promotion still ends the soak.
+	EndsAfterRolloutPause Ending = "RolloutPause"
+	// EndsAfterReconciliationPause means that reconciliation is paused. The helm-operator would not act on a verdict,
+	// so the checks have to go on.
+	EndsAfterReconciliationPause Ending = "ReconciliationPause"
 )
 
 // SoakEnding returns what the soak of the desired revision waits for.
@@ -41,7 +41,7 @@ func (p Plan) SoakEnding(soak Soak, service metav1.Object) Ending {
 	asked := operating.Of(service.GetAnnotations())
 	switch {
 	case asked.Pause.Active():
-		return EndsAfterPause
+		return EndsAfterReconciliationPause
 	case p.Obstacle.Rejected():
 		return EndsByAcceptance
 	case p.IsInDoubt(soak, service):
@@ -51,7 +51,7 @@ func (p Plan) SoakEnding(soak Soak, service metav1.Object) Ending {
 	case p.Policy.NeedsPromotion(), p.IsSpecRefused:
 		return EndsByPromotion
 	case asked.PauseRollout:
-		return EndsAfterResume
+		return EndsAfterRolloutPause
 	}
 	return EndsByTime
 }
@@ -100,9 +100,9 @@ func (p Plan) describeWait(soak Soak, number int64, service metav1.Object) strin
 	switch p.SoakEnding(soak, service) {
 	case EndsAfterDoubt:
 		return soak.describeHold(number, service)
-	case EndsAfterPause:
+	case EndsAfterReconciliationPause:
 		return soaking + paused + "remove the annotation " + datapower.PauseAnnotation
-	case EndsAfterResume:
+	case EndsAfterRolloutPause:
 		return soaking + paused + "run " + Command("resume", service)
 	case EndsByAcceptance:
 		return soaking + ", and " + p.WhyNoPromotion(service)
