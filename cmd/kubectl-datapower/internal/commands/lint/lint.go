@@ -64,8 +64,6 @@ type Linter struct {
 	findings []Finding
 	// project is zero unless a kustomization is being checked.
 	project project
-	// built has the objects of the checked kustomizations. No check changes them.
-	built []manifest.Object
 }
 
 // New returns a Linter with the defaults of a chart.
