@@ -28,7 +28,7 @@ func (l *Linter) advise(
 	if effective.Spec.License.Use != v1beta3.LicenseUseDevelopersLimited && !isMetered(rendered) {
 		l.note(object.Field("spec.license.use"), RuleMetering,
 			"IBM's License Service counts this paid edition only if the pods have the annotation productID: "+
-				"set the chart value metering, or pass your chart values with --values if they already have it")
+				"set the chart value metering, or give lint your chart values with --values if they already have it")
 	}
 	l.noteUncheckedPorts(object, effective.Spec)
 }
