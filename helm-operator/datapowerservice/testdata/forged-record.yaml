@@ -80,6 +80,7 @@ dropped: [networkPolicy, operator]
 rejection: {reason: Foreign}
 underRecheck: {reason: Foreign}
 failure: {reason: Foreign}
+soakPod: foreign
 doubt: foreign
 givenUp: [{peering: foreign, revision: foreign}]
 place: foreign

@@ -16,8 +16,7 @@ func abort(r Record, o Observation) Record {
 
 // asksForAbort reports whether the service's annotation names a candidate of the rollout gate.
 func asksForAbort(r Record, o Observation) bool {
-	isOnTrial := r.Policy.Gate != nil && r.HasCandidate()
-	return isOnTrial && o.Aborted != "" && o.Aborted == r.Desired.Name
+	return r.hasGatedCandidate() && o.Aborted != "" && o.Aborted == r.Desired.Name
 }
 
 func isAborted(r Record) bool { return r.Rejection.Under(r.Policy).IsAborted() }

@@ -99,3 +99,17 @@ func TestADoubtStaysWithItsEdit(t *testing.T) {
 		assert.Equal(t, c.want, Decide(Next(record, o, nil), o).Doubt, name)
 	}
 }
+
+func TestARenewalGivesTheOnlyGatewayToNoEditThatHasLostItsCanary(t *testing.T) {
+	stable := releaseWith("a", "a", "a")
+	edit := releaseWith("b", "a", "a")
+	soak := rolloutstate.Soak{Pod: "gw-1", Subject: "uid/", Since: time.Now()}
+	o := Observation{Replicas: 1, Pods: ready(stable.Name), VerdictFor: edit.Name, Soak: soak}
+	record := Next(Record{Stable: &stable, Desired: edit, Policy: gateWith(5)}, o, nil)
+	require.Equal(t, rolloutstate.Blocked, Decide(record, o).State)
+
+	for file, want := range map[string]rolloutstate.State{"b": rolloutstate.Blocked, "c": rolloutstate.Verifying} {
+		change := &Change{Revision: releaseWith(file, "b", "a"), Policy: gateWith(5), PreviousReplicas: 1}
+		assert.Equal(t, want, Decide(Next(record, o, change), o).State, file)
+	}
+}

@@ -76,7 +76,7 @@ func applyChange(before Record, o Observation, change Change) Record {
 	r = updateStable(r, before)
 	r = noteCause(r, before)
 	r = keepRejection(r, before, o)
-	r = keepDoubt(r, before)
+	r = keepSoak(r, before)
 	r = queue(r, before, o)
 	r = keepSupport(r, before, o)
 	return r
@@ -97,7 +97,7 @@ func observe(before Record, o Observation) Record {
 	r = forgetTrial(r, o)
 	r = abort(r, o)
 	r = promote(r, o)
-	r = noteDoubt(r, o)
+	r = noteSoak(r, o)
 	r = followCanary(r, o)
 	r = giveUpGroups(r, o)
 	r = awaitObstacle(r, o)

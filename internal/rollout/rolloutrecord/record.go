@@ -49,9 +49,10 @@ type Record struct {
 	UnderRecheck rolloutstate.Verdict `json:"underRecheck,omitzero"`
 	// Failure is the check that the canary is failing. It becomes the Rejection if the canary disappears.
 	Failure rolloutstate.Verdict `json:"failure,omitzero"`
-	// Doubt is that of a soak of the candidate's edit. The record keeps it, because a renewal or a site change
-	// begins a new DataPowerRollout, and a restore loses the old one.
-	Doubt string `json:"doubt,omitempty"`
+	// SoakPod and Doubt are those of the last soak of the candidate's edit. The record keeps both, because a renewal or
+	// a site change begins a new DataPowerRollout, and a restore loses the old one.
+	SoakPod string `json:"soakPod,omitempty"`
+	Doubt   string `json:"doubt,omitempty"`
 	// GivenUp are the groups whose data may be lost, although the gateways of Desired cannot join them.
 	GivenUp []rolloutstate.Group `json:"givenUp,omitempty"`
 	// WithoutSitePart is the hash that the candidate had before it got a site's part. A revert returns to that hash.
@@ -73,6 +74,8 @@ func (r Record) HasDesired() bool { return r.Desired.Hash != "" }
 
 // HasCandidate reports whether the desired revision differs from an existing stable revision.
 func (r Record) HasCandidate() bool { return r.Stable != nil && !r.Stable.Same(r.Desired) }
+
+func (r Record) hasGatedCandidate() bool { return r.Policy.Gate != nil && r.HasCandidate() }
 
 // Contradicts reports whether the record was made from other inputs than the deployed ones. An unknown digest
 // contradicts nothing.

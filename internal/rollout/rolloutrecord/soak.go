@@ -3,6 +3,7 @@
 package rolloutrecord
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -20,22 +21,31 @@ func hasSoaked(r Record, o Observation) bool {
 	return o.VerdictFor == r.Desired.Name && o.Soak.HasBegunUnder(r.Policy)
 }
 
-// noteDoubt remembers the doubt of the candidate's soak, until that candidate becomes stable.
-func noteDoubt(r Record, o Observation) Record {
+// noteSoak remembers the pod and the doubt of the candidate's soak, until that candidate becomes stable.
+func noteSoak(r Record, o Observation) Record {
 	switch {
 	case !r.HasCandidate():
-		r.Doubt = ""
-	case hasSoaked(r, o) && o.Soak.Doubt != "":
-		r.Doubt = o.Soak.Doubt
+		return withoutSoak(r)
+	case hasSoaked(r, o):
+		r.SoakPod = o.Soak.Pod
+		r.Doubt = cmp.Or(o.Soak.Doubt, r.Doubt)
 	}
 	return r
 }
 
-// keepDoubt makes a doubt outlast each change that is no further edit. before is the record without the change.
-func keepDoubt(r Record, before Record) Record {
-	if r.Doubt != "" && hasUserEdit(before.Desired, r.Desired) {
-		r.Doubt = ""
+// keepSoak makes the facts of a soak outlast each change that is no further edit. before is the record without the
+// change.
+func keepSoak(r Record, before Record) Record {
+	hasFacts := r.SoakPod != "" || r.Doubt != ""
+	if hasFacts && hasUserEdit(before.Desired, r.Desired) {
+		return withoutSoak(r)
 	}
+	return r
+}
+
+func withoutSoak(r Record) Record {
+	r.SoakPod = ""
+	r.Doubt = ""
 	return r
 }
 
@@ -49,9 +59,8 @@ func holdsSoak(r Record, o Observation) bool {
 // takesOnlyGateway reports whether a scale-down has removed the soaking canary, and has left one gateway. The next
 // canary would cause an outage, and would then get all clients. A canary in pod 0 had that gateway already.
 func takesOnlyGateway(r Record, o Observation) bool {
-	isOnTrial := r.Policy.Gate != nil && r.HasCandidate()
 	hasOneGateway := o.Replicas == 1 && !r.Policy.Surge
-	return isOnTrial && hasOneGateway && hasSoaked(r, o) && gatewaypod.Ordinal(o.Soak.Pod) > 0
+	return r.hasGatedCandidate() && hasOneGateway && gatewaypod.Ordinal(r.SoakPod) > 0
 }
 
 // onlyGateway returns the verdict for [takesOnlyGateway].

@@ -50,7 +50,7 @@ func (d *deployment) blockedRefusal(ctx context.Context) error {
 	plan, isApplied := d.planIfApplied(ctx)
 	switch {
 	case isApplied && plan.State == rolloutstate.Rejected && plan.Policy.Gate != nil:
-		return fmt.Errorf("%w, because the rollout gate has already rejected this change. "+
+		return fmt.Errorf("%w, because this change is already rejected. "+
 			"Correct the change, or take it back.\n"+
 			"If the cause was temporary, repeat the check, and wait for its result:\n  %s\n  %s",
 			d.refused(), d.kubectl("datapower", "rollout", "retry", d.target.key.Name), d.commandFor(d.request))

@@ -104,8 +104,9 @@ func abort(ctx context.Context, c cli.Clients, r revisions.Revisions, candidate 
 func isAborted(r revisions.Revisions, candidate *v1beta1.DataPowerRollout) (bool, error) {
 	plan := rolloutstate.PlanOf(r.Set)
 	switch {
-	case plan.Verdict.IsAborted():
-		return true, nil
+	case plan.Verdict.IsAborted(): // The sidecar saves the canary's log before it stores the abort.
+		isNewest := len(r.Rollouts) > 0 && r.Rollouts[0].Name == plan.Desired
+		return !isNewest || rolloutstate.VerdictOf(&r.Rollouts[0]).Under(plan.Policy).IsAborted(), nil
 	case plan.Stable == candidate.Name:
 		return false, fmt.Errorf("%w, because revision %d has passed: %s",
 			ErrNotAborted, rolloutstate.Number(candidate), wayBack(r))

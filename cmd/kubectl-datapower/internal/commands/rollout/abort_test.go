@@ -3,6 +3,7 @@
 package rollout
 
 import (
+	"maps"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -42,6 +43,15 @@ func replan(t *testing.T, u *Terminal, change func(*rolloutstate.Plan)) {
 	require.NoError(t, u.Cluster().Update(t.Context(), set))
 }
 
+// storeVerdict stands in for the sidecar, which copies the plan's verdict to the rollout.
+func storeVerdict(t *testing.T, u *Terminal) {
+	t.Helper()
+	rollout := Rollout(2, false)
+	require.NoError(t, u.Cluster().Get(t.Context(), client.ObjectKeyFromObject(rollout), rollout))
+	maps.Copy(rollout.Annotations, annotation(t, datapower.VerdictAnnotation, rolloutstate.PlanOf(setOf(t, u)).Verdict))
+	require.NoError(t, u.Cluster().Update(t.Context(), rollout))
+}
+
 func TestAnAbortReportsWhatTheOperatorHasDecided(t *testing.T) {
 	for wantError, decide := range map[string]func(*rolloutstate.Plan){
 		"": func(p *rolloutstate.Plan) {
@@ -64,6 +74,7 @@ func TestAnAbortReportsWhatTheOperatorHasDecided(t *testing.T) {
 			require.NoError(t, u.Cluster().Update(t.Context(), set))
 			require.Greater(t, setOf(t, u).Generation, set.Status.ObservedGeneration)
 			replan(t, u, decide)
+			storeVerdict(t, u)
 			if wantError == "" {
 				require.NoError(t, <-result)
 			} else {

@@ -20,7 +20,7 @@ import (
 var (
 	// ErrHeld is returned instead of [cli.ErrSoaking] if a doubt or an obstacle holds the soak. The change has not
 	// failed, but the approval of a deployment would not end the soak.
-	ErrHeld = errors.New("the soak waits for you")
+	ErrHeld = errors.New("the soak does not end by itself")
 	// ErrNotApproved is returned when such a hold keeps a deployment from promoting its change.
 	ErrNotApproved = errors.New("the change is not promoted")
 )

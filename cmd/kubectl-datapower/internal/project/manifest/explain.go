@@ -46,6 +46,9 @@ func explain(source string, recursive bool, err error) error {
 		if unknown := layer.unknownField(); unknown != nil {
 			return unknown
 		}
+		if literal := layer.misplacedLiteral(); literal != nil {
+			return literal
+		}
 		if missing := layer.missingFile(); missing != nil {
 			return missing
 		}
@@ -120,7 +123,7 @@ func (l Layer) missingFile() error {
 		files = append(files, l.filesOf(generator)...)
 	}
 	for _, file := range files {
-		if _, err := os.Stat(file); !errors.Is(err, fs.ErrNotExist) {
+		if exists(file) {
 			continue
 		}
 		entry, err := filepath.Rel(l.Folder, file)

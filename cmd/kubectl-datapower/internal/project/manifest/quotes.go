@@ -3,9 +3,12 @@
 package manifest
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -25,10 +28,12 @@ var quotes = []struct {
 	{regexp.MustCompile(`(?s)line \[[\d ]*\] has invalid utf8.*`), "a line is not valid UTF-8: save the file as UTF-8"},
 	{regexp.MustCompile(`(?s)illegally repeats the key .*`), "repeats a key: give each literal and each line of " +
 		"its env files the form KEY=VALUE, with a key of its own"},
+	// A literal may stand among the files by mistake.
+	{regexp.MustCompile(`(?s)(file sources|env source files): \[[^\]]*=.*`), "a file of a generator cannot be read"},
 	// The configuration of a plugin has inline content under these keys, or as a quoted path or item of a list.
 	{regexp.MustCompile(`(?s) with config: .*((patch(es)?|jsonOp|literals|sourceValue):|(-|[^[]path:) [|>'"\\]).*`),
 		": an inline patch or value is invalid: check its syntax, or move it into a file"},
-	{regexp.MustCompile(`(?s)(\[patch: |(target for patch) ).*`), "$2(an inline patch)"},
+	{regexp.MustCompile(`(?s)(\[patch: |(specify a target for patch )).*`), "$2(an inline patch)"},
 	// Kustomize takes invalid inline YAML for a path.
 	{regexp.MustCompile(`(?s) from '[^']*(\n|: ).*`), ": an inline entry is not valid YAML"},
 	{regexp.MustCompile(`(?s)(is out of bounds) for value .*`), "$1"},
@@ -50,6 +55,27 @@ func withoutQuotes(message string) string {
 func IsValidKey(key string) bool {
 	hasVariable := strings.Contains(key, "${") // Flux replaces the variable after the build.
 	return hasVariable || len(validation.IsConfigMapKey(key)) == 0
+}
+
+// misplacedLiteral returns an error for an entry KEY=TEXT among the files of a Secret, if TEXT names no file. TEXT may
+// be a password, so the error has only the key.
+func (l Layer) misplacedLiteral() error {
+	for _, generator := range l.SecretGenerator {
+		for _, entry := range slices.Concat(generator.FileSources, generator.EnvSources) {
+			key, text, hasKey := strings.Cut(entry, "=")
+			if hasKey && !slices.ContainsFunc(l.paths([]string{text, entry}), exists) {
+				const format = "%s lists a file for the key %q, which does not exist: correct the path, " +
+					"or move the entry to literals"
+				return listError{l.positionOf(entry), fmt.Sprintf(format, l.File, key)}
+			}
+		}
+	}
+	return nil
+}
+
+func exists(file string) bool {
+	_, err := os.Stat(file)
+	return !errors.Is(err, fs.ErrNotExist)
 }
 
 // envMistake returns an error for the first line of an env file that cannot become a key and a value, or nil.

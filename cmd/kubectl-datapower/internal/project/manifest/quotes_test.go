@@ -39,9 +39,15 @@ func TestNoErrorOfABuildQuotesTheValueOfASecret(t *testing.T) {
 		"a patch of a wrong type": {
 			generated + `patches: [{patch: "` + secret + `data: hush"}]`, "", "wrong node kind",
 		},
-		"an inline generator": {"generators: [" + broken + "]", "", "inline entry"},
-		"a broken patch file": {generated + "patches: [{path: a.env}]", "{a: hush, [}", `path: \\?"a.env`},
-		"a patch as a path":   {generated + "patches: [{path: " + broken + "}]", "", "inline patch"},
+		"a patch file for no object": {
+			generated + "patches: [{path: a.env}]",
+			"{apiVersion: v1, kind: Secret, metadata: {name: b}, data: {a: hush}}", `target for patch Secret\.v1\S*/b`,
+		},
+		"a literal among files": {"secretGenerator: [{name: a, files: [password=hush]}]", "", `key "password"`},
+		"a literal among envs":  {"secretGenerator: [{name: a, envs: [password=hush]}]", "", `key "password"`},
+		"an inline generator":   {"generators: [" + broken + "]", "", "inline entry"},
+		"a broken patch file":   {generated + "patches: [{path: a.env}]", "{a: hush, [}", `path: \\?"a.env`},
+		"a patch as a path":     {generated + "patches: [{path: " + broken + "}]", "", "inline patch"},
 		"a wrong tag": {
 			generated + `patches: [{patch: "` + secret + `data: {a: !!int hush}"}]`, "", "cannot decode !!str as",
 		},
