@@ -118,7 +118,9 @@ func conflictOf(placed []claim, c claim) (found Conflict, exists bool) {
 	for _, p := range placed {
 		host, conflicts := conflictingHost(p, c)
 		equal := p.Path == c.Path
-		if !conflicts || exists && (found.Equal && !equal || found.Equal == equal && byAge(winner, p) < 0) {
+		isEquallyClose := found.Equal == equal
+		keepsWinner := (found.Equal && !equal) || (isEquallyClose && byAge(winner, p) < 0)
+		if !conflicts || (exists && keepsWinner) {
 			continue
 		}
 		winner, exists = p, true

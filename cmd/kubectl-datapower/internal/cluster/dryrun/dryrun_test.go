@@ -91,7 +91,8 @@ func TestNoGapInAKnownTextGivesAValueAway(t *testing.T) {
 func TestARefusalQuotesNoInvalidKeyOfASecret(t *testing.T) {
 	secret := parse(t, "{kind: Secret, metadata: {name: a, namespace: b}, data: {'token:hush': PQ==}}")
 	err := refusalOf(errors.New(`data[token:hush]: Invalid value: "token:hush": no valid key`), secret, Result{})
-	assert.EqualError(t, err, "the API server refuses Secret b/a: data[(hidden)]: Invalid value: (hidden): no valid key")
+	assert.EqualError(t, err,
+		"the API server refuses Secret b/a: data[(hidden)]: Invalid value: (hidden): no valid key")
 }
 
 func TestOnlyAFieldThatAnotherManagerHasChangedCountsAsDrifted(t *testing.T) {
