@@ -9,8 +9,12 @@ func (o Observation) lacksAbort() bool {
 	return isDesired && o.Plan.Verdict.IsAborted() && !o.verdict().IsAborted()
 }
 
-// rejectAborted stores the abort. The decision names the canary, so that its log is saved before its deletion.
-func (t *trial) rejectAborted() Decision {
+// abortOrCheck lets an abort precede all checks. The decision names the canary, so that its log is saved before its
+// deletion.
+func (t *trial) abortOrCheck() Decision {
+	if !t.lacksAbort() {
+		return t.check()
+	}
 	decision := rejectWith(t.Plan.Verdict)
 	decision.Canary = t.canary
 	return decision
