@@ -20,9 +20,9 @@ import (
 func withCustomImage(name string, open, exposed []int32) Revision {
 	listeners := expose.Listeners{Open: open}
 	for _, port := range exposed {
-		listeners.Entries = append(listeners.Entries, expose.Entry{ServicePort: corev1.ServicePort{
+		listeners.Entries = append(listeners.Entries, expose.Entry{
 			Name: fmt.Sprint("p", port), Port: port, TargetPort: intstr.FromInt32(port), Protocol: corev1.ProtocolTCP,
-		}})
+		})
 	}
 	revision := named(name)
 	revision.Support = traffic.AsStored(traffic.NeedsOf(traffic.Wanted{Listeners: listeners}))

@@ -16,14 +16,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 
 	"github.com/datapower-operator/datapower-operator/sidecar/gate/evidencekeeper"
 )
 
-var canary = &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "gw-1", UID: "canary"}}
+var canary = &corev1.Pod{Namespace: "shop", Name: "gw-1", UID: "canary"}
 
 func refusal(at time.Time, tid int) string {
 	return stamped(at, strings.Replace(failedAction, "1009104", strconv.Itoa(tid), 1)+strings.Repeat("x", 120))

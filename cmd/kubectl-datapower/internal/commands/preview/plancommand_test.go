@@ -40,8 +40,8 @@ func TestRefusalsAndFindingsStandUncutBelowTheTable(t *testing.T) {
 	long := strings.Repeat("spec.users[0].accessLevel is wrong; ", 50) + "end"
 	var out strings.Builder
 	report{Services: []row{
-		{Namespace: "a", Name: "one", Forecast: forecast.Forecast{Effect: "refused", Cause: long + "\nsecond"}},
-		{Namespace: "a", Name: "two", Forecast: forecast.Forecast{Effect: "restart", Findings: []string{long}}},
+		{Namespace: "a", Name: "one", Effect: "refused", Cause: long + "\nsecond"},
+		{Namespace: "a", Name: "two", Effect: "restart", Findings: []string{long}},
 	}}.write(&out)
 	assert.Regexp(t, `one +refused +- +- +see below\n`, out.String())
 	assert.Contains(t, out.String(), "DataPowerService a/one:\n  refused: "+long+"\n  refused: second\n")
@@ -50,10 +50,10 @@ func TestRefusalsAndFindingsStandUncutBelowTheTable(t *testing.T) {
 
 func TestTheMistakeThatBlocksAChangeIsPrintedOnce(t *testing.T) {
 	var out strings.Builder
-	row{Forecast: forecast.Forecast{
+	row{
 		Effect: "blocked", Cause: "a.js: a syntax error: correct the file (ConfigMap a, line 8)",
 		Findings: []string{"ConfigMap a, line 8: a syntax error: correct the file", "ConfigMap b: another mistake"},
-	}}.writeDetails(&out)
+	}.writeDetails(&out)
 	assert.Equal(t, 1, strings.Count(out.String(), "a syntax error"))
 	assert.Contains(t, out.String(), "finding: ConfigMap b: another mistake")
 }
