@@ -58,9 +58,9 @@ func TestOnlyAPortWithoutClientsWaitsForTheListenerInTheNewFiles(t *testing.T) {
 
 func TestAPublishedEntryStaysWhenOnlyNewerChecksFindItsTargetUnserved(t *testing.T) {
 	entry := func(port, target int32) expose.Entry {
-		return expose.Entry{ServicePort: corev1.ServicePort{
+		return expose.Entry{
 			Name: fmt.Sprint("p", port), Port: port, TargetPort: intstr.FromInt32(target), Protocol: corev1.ProtocolTCP,
-		}}
+		}
 	}
 	type entries = []expose.Entry
 	o := Observation{Pods: ready("a", "a"), Replicas: 2, Writes: AllObjects}
