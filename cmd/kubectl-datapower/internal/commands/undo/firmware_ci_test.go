@@ -63,7 +63,7 @@ func TestAnUndoWritesTheExactVersionIfTheChannelMayGiveAnotherFirmware(t *testin
 
 func TestANumberedRevisionOutsideTheRecordGetsTheFirmwareOfItsRollout(t *testing.T) {
 	first := Rollout(1, true)
-	first.Labels = map[string]string{datapower.VersionLabel: "10.6.0.10"}
+	first.Labels[datapower.VersionLabel] = "10.6.0.10"
 	first.Annotations[datapower.ServiceSpecAnnotation] = string(MustJSON(t, SpecWith(t, "domains: null")))
 	shop := NewShop(t).Deploy().Promote().Deploy().Promote()
 	setFirmware(t, &shop.Record.Desired, "10.6.0.11")
