@@ -29,6 +29,8 @@ type rule struct {
 	spellings []rule
 	// spellingsOf is the private path whose spellings the rule refuses. It is empty for any other rule.
 	spellingsOf string
+	// isMigratedShield is true if this reading has removed the exceptions from a shield of 0.8.0.
+	isMigratedShield bool
 }
 
 // match is one alternative of a rule.

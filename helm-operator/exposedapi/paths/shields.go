@@ -58,6 +58,9 @@ func (d *Directory) shieldedPaths(rules []rule, root outerRoute) map[string]bool
 		}
 	}
 	for _, r := range rules {
+		if r.isMigratedShield {
+			paths[r.path()] = true
+		}
 		for _, refusal := range r.spellings {
 			paths[refusal.spellingsOf] = true
 		}
@@ -77,10 +80,18 @@ func migrateShields(rules []rule, shielded map[string]bool) {
 				plain = append(plain, fields)
 			}
 		}
-		if migrated := r.with("match", plain); migrated.isShield() && shielded[migrated.path()] {
+		migrated := r.with("match", plain)
+		migrated.isMigratedShield = slices.ContainsFunc(r.matches, match.excludesPaths) // Its API may be gone.
+		if migrated.isShield() && (migrated.isMigratedShield || shielded[migrated.path()]) {
 			rules[i] = migrated
 		}
 	}
+}
+
+// excludesPaths reports whether a match has an exception of 0.8.0, which used the pseudo-header :path.
+func (m match) excludesPaths() bool {
+	headers, _ := m.fields["withoutHeaders"].(map[string]any)
+	return headers[":path"] != nil
 }
 
 // readCopies returns the deployed rules that precede the rule of a route.
