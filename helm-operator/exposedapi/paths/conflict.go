@@ -118,8 +118,9 @@ func conflictOf(placed []claim, c claim) (found Conflict, exists bool) {
 	for _, p := range placed {
 		host, conflicts := conflictingHost(p, c)
 		equal := p.Path == c.Path
-		isEquallyClose := found.Equal == equal
-		keepsWinner := (found.Equal && !equal) || (isEquallyClose && byAge(winner, p) < 0)
+		isWinnerCloser := found.Equal && !equal
+		isWinnerOlder := found.Equal == equal && byAge(winner, p) < 0
+		keepsWinner := isWinnerCloser || isWinnerOlder
 		if !conflicts || (exists && keepsWinner) {
 			continue
 		}

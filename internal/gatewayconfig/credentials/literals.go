@@ -39,7 +39,7 @@ var (
 	setterValue   = regexp.MustCompile(`^\(\s*` + quoted + `\s*\)`)
 	propertyStart = regexp.MustCompile(`^[\s\x{feff}#-]*(export |set )?([\w.-]|\[\d+\])*$`)
 	propertyValue = regexp.MustCompile(`^[ \t]*[:=][ \t]*(\S+)` + endOfProperty)
-	// phraseValue has blanks, so only a person can tell a passphrase from a message.
+	// phraseValue has blanks, so a person has to decide whether it is a passphrase or a message.
 	phraseValue = regexp.MustCompile(`^[ \t]*[:=][ \t]*([^\s"'#]+(?:[ \t]+[^\s#]+)+)`)
 	// flowStart and flowValue surround a name in a YAML map with braces.
 	flowStart = regexp.MustCompile(`\{([^{}]*,)? *$`)

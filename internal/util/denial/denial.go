@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package denial recognises the refusal of Kubernetes' authorizer. Only the text tells that refusal from the refusal of
-// a policy or a quota, because all have the status Forbidden.
+// Package denial recognises the refusal of Kubernetes' authorizer. A policy and a quota refuse with the status
+// Forbidden too, so the package has to read the text of the error.
 package denial
 
 import "regexp"
